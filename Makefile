@@ -2,6 +2,8 @@
 .DEFAULT_GOAL := help
 SHELL := /bin/bash -o pipefail
 MAKEFLAGS += --no-builtin-rules
+# Container images often set this variable. Python then compiles Ansible again for each run, and parts of it for each task.
+unexport PYTHONDONTWRITEBYTECODE
 
 VENV := .venv
 PLAYBOOK := $(VENV)/bin/ansible-playbook
