@@ -2,6 +2,8 @@
 
 # Repetitions of each measurement. By default, each measurement defines its own number.
 ROUNDS ?=
+# BUSY=1 does not wait for an idle machine. Counts stay the same, but times become longer. The recorded command says so.
+BUSY ?=
 # The measurements to run, for example ONLY=switchover. By default, all of them run.
 # ONLY=verify_standard_5gb takes six minutes and 25 GB of disk.
 # ONLY=forecast takes ten minutes with ROUNDS=3, and 25 GB of disk; FORECAST_LEARNED and FORECAST_UNSEEN choose other sizes.
@@ -14,6 +16,6 @@ HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks backup_t
 .PHONY: bench
 
 bench: $(if $(filter-out $(HERE),$(or $(ONLY),all)),.lab/protected-$(ENGINE),setup) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
-	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(ONLY)
+	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
 	$(VENV)/bin/python scripts/benchmarks_page.py
 	$(VENV)/bin/python scripts/reference.py

@@ -7,6 +7,7 @@
     make bench                       everything, five or ten rounds each (hours; nothing else may run on the machine)
     make bench ONLY="switchover"     one measurement; the other rows of the file stay as they are
     make bench ROUNDS=10
+    make bench BUSY=1                beside other work; the recorded command says so
 
 The file is written after each measurement, so an interrupted run keeps its results.
 """
@@ -167,6 +168,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description="Measure recovery on the lab and write docs/benchmarks.json.")
     parser.add_argument("only", nargs="*", choices=[*MEASUREMENTS, []], help="which measurements; all by default")
     parser.add_argument("--rounds", type=int, default=0, help="of each; by default five, or as many as it says itself")
+    parser.add_argument("--busy", action="store_true", help="do not wait for an idle machine; times become longer")
     lab = Path(os.environ.get("RESILIENCE_LAB", TOP / ".lab"))
     parser.add_argument("--lab", type=Path, default=lab, help="the lab's directory")
     given = parser.parse_args()
@@ -174,12 +176,13 @@ def main() -> int:
     (folder / "evidence").mkdir(parents=True)
     bench = Bench(Lab(given.lab), folder)
     for name in given.only or MEASUREMENTS:
-        await_quiet()
+        if not given.busy:
+            await_quiet()
         count = given.rounds or MEASUREMENTS[name].rounds
         say(f"{name}: {count} rounds, logs in {folder.relative_to(TOP)}")
         ours, reference = measured(MEASUREMENTS[name], bench, count)
         asked = f"make bench ONLY={name}" + (f" ROUNDS={given.rounds}" if given.rounds else "")
-        results.keep(ours, reference, asked)
+        results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""))
     return 0
 
 
