@@ -19,6 +19,7 @@ action_groups:
     - demotion
     - detection_info
     - evidence
+    - evidence_copies
     - fencing
     - files
     - gameday

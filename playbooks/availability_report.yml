@@ -38,6 +38,12 @@
       {%- for host in observers -%}{%- set _ = found.update({host: hostvars[host].record | default({})}) -%}{%- endfor -%}
       {{ found }}
   tasks:
+    - name: Read the evidence of earlier operations
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      vars:
+        copies_state: read
+        copies_operations: ["*"]
+
     - name: Write the availability report
       fraiseql.resilience.availability_report:
         name: "{{ resilience_cluster }}"

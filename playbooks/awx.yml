@@ -33,7 +33,7 @@
         next_step: set them as in docs/awx.md, then run this command again
       vars:
         needed: [aap_hostname, aap_token, resilience_awx_credentials, resilience_awx_image, resilience_awx_inventory,
-                 resilience_awx_project, resilience_awx_token, resilience_cluster]
+                 resilience_awx_project, resilience_awx_token, resilience_cluster, resilience_evidence_key]
         missing: "{{ needed | zip(query('ansible.builtin.vars', *needed, default='')) | rejectattr(1) | map(attribute=0) }}"
 
     - name: Find the project in AWX
@@ -77,15 +77,27 @@
       loop_control: &label
         label: "{{ item.name }}"
 
-    - name: Create the credential that reads who approved a job
-      awx.awx.credential:
+    - name: Create the credential type for the key that signs evidence
+      awx.awx.credential_type:
         name: "{{ item.name }}"
-        organization: "{{ item.organization }}"
-        credential_type: "{{ item.credential_type }}"
+        description: "{{ item.description }}"
+        kind: "{{ item.kind }}"
         inputs: "{{ item.inputs }}"
-        update_secrets: "{{ item.update_secrets }}"
-      loop: "{{ controller_credentials }}"
+        injectors: "{{ item.injectors | to_json | replace('{  {', '{' * 2) | from_json }}"
+      loop: "{{ controller_credential_types }}"
       loop_control: *label
+
+    - name: Create the credentials that sign evidence and read who approved a job
+      awx.awx.credential:
+        name: "{{ item }}"
+        organization: "{{ credential.organization }}"
+        credential_type: "{{ credential.credential_type }}"
+        inputs: "{{ credential.inputs }}"
+        update_secrets: "{{ credential.update_secrets }}"
+      # Ansible prints the item of a task that failed, so the item is only the name.
+      loop: "{{ controller_credentials | map(attribute='name') }}"
+      vars:
+        credential: "{{ controller_credentials | selectattr('name', '==', item) | first }}"
 
     - name: Create the job templates with their surveys
       awx.awx.job_template:

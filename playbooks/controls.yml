@@ -94,6 +94,9 @@
             - "Faults that no control shows"
       register: sealed
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
     - name: Check that each injected fault was found
       fraiseql.resilience.require:
         that: sealed.verdict == 'passed'

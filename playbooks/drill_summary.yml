@@ -1,5 +1,5 @@
 ---
-# Summarise several drills in one table and one report. Fails unless all of them have passed. Changes no host.
+# Summarise several drills in one table and one report. Fails unless all of them have passed.
 #
 #   ansible-playbook fraiseql.resilience.drill_summary -e resilience_cluster=lab -e resilience_evidence_series=<word>
 #
@@ -8,11 +8,22 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Summarise the drills and check that each drill passed
-      fraiseql.resilience.evidence:
-        state: summarised
-        cluster: "{{ resilience_cluster }}"
-        directory: "{{ resilience_evidence_directory | default('evidence') }}"
-        series: "{{ resilience_evidence_series }}"
-        scenarios: "{{ resilience_scenarios | default([]) }}"
-        repeat: "{{ resilience_repeat | default(1) | int }}"
+    - name: Read the evidence of earlier drills
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      vars:
+        copies_state: read
+        copies_operations: [drill]
+
+    - name: Summarise the drills and keep the summary
+      block:
+        - name: Summarise the drills and check that each drill passed
+          fraiseql.resilience.evidence:
+            state: summarised
+            cluster: "{{ resilience_cluster }}"
+            directory: "{{ resilience_evidence_directory | default('evidence') }}"
+            series: "{{ resilience_evidence_series }}"
+            scenarios: "{{ resilience_scenarios | default([]) }}"
+            repeat: "{{ resilience_repeat | default(1) | int }}"
+      always:
+        - name: Copy the evidence to the repository host
+          ansible.builtin.import_tasks: tasks/evidence_copies.yml

@@ -1,6 +1,6 @@
 ---
 # Plan the drills of the next quarter: which scenario, on which day, and who leads it. Scenarios that never passed a drill or a training
-# come first, then those that passed longest ago. Reads the evidence on the control node. Changes no host.
+# come first, then those that passed longest ago. Reads the evidence and its copies. Changes no host.
 #
 #   ansible-playbook fraiseql.resilience.gameday -e resilience_cluster=orders
 #   … -e resilience_gameday_file=gamedays.md --diff
@@ -16,6 +16,12 @@
       fraiseql.resilience.confirmation:
         cluster: "{{ resilience_cluster | default(omit) }}"
         confirmation: "{{ resilience_cluster | default(omit) }}"
+
+    - name: Read the evidence of earlier drills and trainings
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      vars:
+        copies_state: read
+        copies_operations: [drill, training]
 
     - name: Compute the plan of the game days
       fraiseql.resilience.gameday:

@@ -220,3 +220,6 @@
           not_tested:
             - Whether clients noticed that members were missing
       when: not hostvars.localhost.resilience_evidence.joined and not ansible_check_mode
+
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml

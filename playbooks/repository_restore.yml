@@ -109,6 +109,9 @@
       register: sealed
       when: not ansible_check_mode and not hostvars.localhost.resilience_evidence.joined
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
     - name: Check that the backups and WAL of repository 2 are complete
       fraiseql.resilience.require:
         that: wrong | length == 0

@@ -156,6 +156,9 @@
                 comparison: "{{ loaded.comparisons }}"
           register: sealed
 
+        - name: Copy the evidence to the repository host
+          ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
         - name: Show the comparison and the SQL that merges or swaps the tables
           ansible.builtin.debug:
             msg: "{{ loaded.report + ['SQL for database ' ~ present.database ~ ', also in ' ~ sealed.path ~ '/restore_table.sql:'] + loaded.sql.splitlines() }}"

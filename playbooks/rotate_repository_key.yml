@@ -418,6 +418,9 @@
       # The observer records which approvals are spent.
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
     - name: Check that the key rotation passed
       fraiseql.resilience.require:
         that: sealed.verdict == 'passed'

@@ -37,6 +37,10 @@
         evidence_directory: "{{ resilience_evidence_directory | default('evidence') }}"
       register: told
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      when: wanted == 'run'
+
     - name: Pass the runbook's result to the next AWX workflow node
       ansible.builtin.set_stats:
         data:

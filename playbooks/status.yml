@@ -93,6 +93,12 @@
       {{ ((looked | rejectattr('cluster.primary', 'none') + looked) | map(attribute='inventory_hostname') + observers) | first }}
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) | first | default('') }}"
   tasks:
+    - name: Read the evidence of earlier drills
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      vars:
+        copies_state: read
+        copies_operations: [drill]
+
     - name: Show the cluster's status
       fraiseql.resilience.readiness_info:
         name: "{{ resilience_cluster }}"

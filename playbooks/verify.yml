@@ -159,6 +159,9 @@
               {{ found }}
           register: sealed
 
+        - name: Copy the evidence to the repository host
+          ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
         - name: Show the result of the backup's verification
           ansible.builtin.debug:
             msg: "{{ sealed.report.checks | map(attribute='verdict') | zip(sealed.report.checks | map(attribute='name')) | map('join', ' ') }}"

@@ -203,7 +203,17 @@ def objects() -> Plain:
     dangerous = [job for job in JOBS if job.approvals]
     return {
         "controller_execution_environments": [{"name": "Resilience", "image": "{{ resilience_awx_image }}"}],
+        "controller_credential_types": [KEY_TYPE],
         "controller_credentials": [
+            {
+                "name": "Resilience: sign evidence",
+                "organization": ORGANIZATION,
+                "credential_type": KEY_TYPE["name"],
+                "inputs": {
+                    "key": "{{ lookup('ansible.builtin.file', resilience_evidence_key | expanduser | realpath) }}"
+                },
+                "update_secrets": UPDATE_SECRETS,
+            },
             {
                 "name": "Resilience: read approvals",
                 "organization": ORGANIZATION,
@@ -212,9 +222,8 @@ def objects() -> Plain:
                     "host": "{{ resilience_awx_url | default(aap_hostname, true) }}",
                     "oauth_token": "{{ resilience_awx_token }}",
                 },
-                # AWX does not tell a secret, so an update would count as a change each time.
-                "update_secrets": False,
-            }
+                "update_secrets": UPDATE_SECRETS,
+            },
         ],
         "controller_templates": [template(job) for job in JOBS],
         "controller_workflows": [workflow(job) for job in dangerous],
@@ -232,11 +241,29 @@ def objects() -> Plain:
 
 
 ORGANIZATION = "{{ resilience_awx_organization | default('Default', true) }}"
+#: AWX does not tell a secret, so an update would count as a change each time.
+UPDATE_SECRETS = "{{ resilience_awx_update_secrets | default(false) | bool }}"
+#: In infra.aap_configuration, "{  {" begins a template that AWX fills in, not Ansible.
+KEY_TYPE: t.Final = {
+    "name": "Resilience evidence key",
+    "description": "The private SSH key that signs the evidence of fraiseql.resilience.",
+    "kind": "cloud",
+    "inputs": {
+        "fields": [{"id": "key", "label": "Private key", "type": "string", "secret": True, "multiline": True}],
+        "required": ["key"],
+    },
+    "injectors": {
+        # ssh-keygen needs a line end after the key, and AWX removes the last one.
+        "file": {"template": "{  { key }}\n\n"},
+        "extra_vars": {"resilience_evidence_key": "{  { tower.filename }}"},
+    },
+}
 
 
 def template(job: Job) -> Plain:
     names = ("resilience_cluster", *(("resilience_confirm",) if job.approvals else ()), *job.questions)
     asked = survey((*names, "resilience_break_glass") if job.approvals else names)
+    credentials = ["Resilience: sign evidence", *(["Resilience: read approvals"] if job.approvals else [])]
     found = {
         "name": act(job),
         "description": purpose(job.playbook),
@@ -246,9 +273,7 @@ def template(job: Job) -> Plain:
         "playbook": f"{job.playbook}.yml",
         "job_type": "check" if job.check else "run",
         "execution_environment": "Resilience",
-        "credentials": "{{ resilience_awx_credentials + ['Resilience: read approvals'] }}"
-        if job.approvals
-        else "{{ resilience_awx_credentials }}",
+        "credentials": f"{{{{ resilience_awx_credentials + {credentials} }}}}",
         # The workflow runs the same template twice: to show the plan, and to act.
         "ask_job_type_on_launch": bool(job.approvals),
         "survey_enabled": True,

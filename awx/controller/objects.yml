@@ -3,14 +3,41 @@
 controller_execution_environments:
   - name: Resilience
     image: '{{ resilience_awx_image }}'
+controller_credential_types:
+  - name: Resilience evidence key
+    description: The private SSH key that signs the evidence of fraiseql.resilience.
+    kind: cloud
+    inputs:
+      fields:
+        - id: key
+          label: Private key
+          type: string
+          secret: true
+          multiline: true
+      required:
+        - key
+    injectors:
+      file:
+        template: '{  { key }}
+
+
+          '
+      extra_vars:
+        resilience_evidence_key: '{  { tower.filename }}'
 controller_credentials:
+  - name: 'Resilience: sign evidence'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    credential_type: Resilience evidence key
+    inputs:
+      key: '{{ lookup(''ansible.builtin.file'', resilience_evidence_key | expanduser | realpath) }}'
+    update_secrets: '{{ resilience_awx_update_secrets | default(false) | bool }}'
   - name: 'Resilience: read approvals'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     credential_type: Red Hat Ansible Automation Platform
     inputs:
       host: '{{ resilience_awx_url | default(aap_hostname, true) }}'
       oauth_token: '{{ resilience_awx_token }}'
-    update_secrets: false
+    update_secrets: '{{ resilience_awx_update_secrets | default(false) | bool }}'
 controller_templates:
   - name: 'Resilience: status'
     description: 'Show whether clients can write, and whether the cluster could be recovered now: one screen, and a JSON document.'
@@ -20,7 +47,7 @@ controller_templates:
     playbook: status.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -44,7 +71,7 @@ controller_templates:
     playbook: detect.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -68,7 +95,7 @@ controller_templates:
     playbook: acknowledge.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -102,7 +129,7 @@ controller_templates:
     playbook: incident.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -171,7 +198,7 @@ controller_templates:
     playbook: backup.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -217,7 +244,7 @@ controller_templates:
     playbook: verify.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -262,7 +289,7 @@ controller_templates:
     playbook: keys.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -286,7 +313,7 @@ controller_templates:
     playbook: restore_table.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -328,7 +355,7 @@ controller_templates:
     playbook: availability_report.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -361,7 +388,7 @@ controller_templates:
     playbook: backup_report.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -394,7 +421,7 @@ controller_templates:
     playbook: configure.yml
     job_type: check
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
     ask_job_type_on_launch: false
     survey_enabled: true
     survey_spec:
@@ -420,7 +447,7 @@ controller_templates:
     playbook: switchover.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -473,7 +500,7 @@ controller_templates:
     playbook: failover.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -526,7 +553,7 @@ controller_templates:
     playbook: failover.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -588,7 +615,7 @@ controller_templates:
     playbook: rejoin.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -633,7 +660,7 @@ controller_templates:
     playbook: failback.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -677,7 +704,7 @@ controller_templates:
     playbook: restore.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -745,7 +772,7 @@ controller_templates:
     playbook: restore_commit.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -789,7 +816,7 @@ controller_templates:
     playbook: configure.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -834,7 +861,7 @@ controller_templates:
     playbook: repository_restore.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -887,7 +914,7 @@ controller_templates:
     playbook: rotate_certificates.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -931,7 +958,7 @@ controller_templates:
     playbook: rotate_passwords.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -975,7 +1002,7 @@ controller_templates:
     playbook: rotate_repository_key.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -1019,7 +1046,7 @@ controller_templates:
     playbook: retire_repository_key.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:
@@ -1073,7 +1100,7 @@ controller_templates:
     playbook: drill.yml
     job_type: run
     execution_environment: Resilience
-    credentials: '{{ resilience_awx_credentials + [''Resilience: read approvals''] }}'
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
     ask_job_type_on_launch: true
     survey_enabled: true
     survey_spec:

@@ -240,6 +240,9 @@
           tapped_before: "{{ tapped_before | float }}"
           repaired_before: "{{ repaired_before | float }}"
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+
     - name: Check that the drill passed all checks
       fraiseql.resilience.require:
         that: sealed.verdict == 'passed'

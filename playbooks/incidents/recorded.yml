@@ -74,6 +74,13 @@
          + (['Prometheus did not answer, so it is unknown which alerts fired'] if monitored and not alerts else [])
          + (['Alertmanager did not answer, so it is unknown who acknowledged alerts'] if monitored and not silences else []) }}
   tasks:
+    - name: Read the evidence of the operations during the incident
+      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+      vars:
+        copies_state: read
+        copies_operations: ["*"]
+      when: state == 'closed'
+
     - name: Record the incident
       fraiseql.resilience.incident:
         state: "{{ state }}"

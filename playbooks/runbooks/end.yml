@@ -36,6 +36,9 @@
       # The observer records which approvals are spent.
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+
     - name: Check that the runbook succeeded on every host
       fraiseql.resilience.require:
         that: left_out | length == 0

@@ -89,6 +89,12 @@
            | combine({'patroni': cluster.patroni.version} if cluster.patroni else {}) }}
   register: sealed
 
+- name: judged | Copy the evidence to the repository host
+  ansible.builtin.import_tasks: evidence_copies.yml
+  vars:
+    # The dashboard also shows earlier operations.
+    copies_operations: "{{ ['*'] if resilience_monitoring | bool else [] }}"
+
 # A successful recovery must not fail because the dashboard cannot show it.
 - name: judged | Show the operation's result on the dashboard
   when: resilience_monitoring | bool

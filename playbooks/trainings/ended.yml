@@ -135,6 +135,9 @@
              | map(attribute='inventory_hostname') | unique }}
         still_there: "{{ ['Whether each fault is undone on ' ~ harmed | join(', ') ~ ': what is left ends by itself'] if harmed else [] }}"
 
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+
     - name: Add the training to the list of all trainings
       fraiseql.resilience.training:
         state: recorded

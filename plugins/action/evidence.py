@@ -229,6 +229,7 @@ class ActionModule(ActionBase):
         }
         self._spend(found["approvals"], variables, opening["cluster"])
         bundle.seal(contents, signer, run)
+        current.needs_copy(bundle.path)
         return {
             "path": str(bundle.path),
             "sealed": True,
@@ -295,6 +296,7 @@ class ActionModule(ActionBase):
         verdict = summary.verdict(rows)
         table = summary.table(rows)
         path = summary.write(Path(given["directory"]).absolute(), given["cluster"], rows, signer, run)
+        current.needs_copy(path)
         answer = {
             "changed": True,
             "path": str(path),

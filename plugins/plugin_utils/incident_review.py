@@ -15,7 +15,6 @@ from ansible.release import __version__ as ansible_version
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.period import Period
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle as bundles
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import circumstances
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
@@ -58,10 +57,10 @@ def _operations(evidence: Path, cluster: str, period: Period, trusted_keys: Trus
         path: report.get("verdict") for path, report in sealed.reports(evidence, cluster, trusted_keys).every.items()
     }
     found = []
-    for path in sorted(evidence.glob(f"*-{cluster}/{bundles.TIMELINE}")):
-        events = Bundle(path.parent).events()
+    for folder in sealed.folders(evidence, f"*-{cluster}"):
+        events = Bundle(folder).events()
         if events and events[0].get("kind") == "opened" and events[0].get("cluster") == cluster:
-            one = Operation(path.parent.name, events, verdicts.get(path.parent) or "")
+            one = Operation(folder.name, events, verdicts.get(folder) or "")
             found += [one] if one.touches(period) and one.name != OPERATION else []
     return found
 

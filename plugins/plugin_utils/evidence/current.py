@@ -57,6 +57,26 @@ def remember(bundle: Bundle) -> None:
     write(_pointer(), str(bundle.path).encode("utf-8"))
 
 
+def copies() -> Path:
+    """The directory with the evidence that this run has read from hosts."""
+    return of_run("copies")
+
+
+def without_copy() -> list[Path]:
+    """The folders that this run has sealed, and that no host has yet."""
+    return sorted(link.readlink() for link in of_run("sealed").glob("*"))
+
+
+def needs_copy(folder: Path) -> None:
+    of_run("sealed").mkdir(exist_ok=True)
+    (of_run("sealed") / folder.name).symlink_to(folder)
+
+
+def copied(folders: t.Iterable[Path]) -> None:
+    for folder in folders:
+        (of_run("sealed") / folder.name).unlink(missing_ok=True)
+
+
 @contextlib.contextmanager
 def beside() -> Iterator[None]:
     """Let the block open other evidence. After the block, the evidence that is open now is open again."""

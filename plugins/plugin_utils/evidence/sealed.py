@@ -13,6 +13,7 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle, proof
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 
 #: Number of reports to read, the newest first. Each one is verified.
 NEWEST = 100
@@ -40,11 +41,18 @@ class Found:
         return {**self.proven, **self.unknown}
 
 
+def folders(directory: Path, pattern: str, having: str = bundle.TIMELINE) -> list[Path]:
+    """The folders in ``directory`` and those that this run has read from hosts, the oldest first."""
+    places = (current.copies(), directory)
+    found = {path.parent.name: path.parent for place in places for path in place.glob(f"{pattern}/{having}")}
+    return [found[name] for name in sorted(found)]
+
+
 def reports(directory: Path, cluster: str, trusted: proof.Trusted, operation: str = "*") -> Found:
     found = Found()
     doubted: dict[str, list[str]] = {}
-    for path in sorted(directory.glob(f"*-{operation}-{cluster}/{bundle.REPORT}"), reverse=True)[:NEWEST]:
-        folder = path.parent
+    for folder in reversed(folders(directory, f"*-{operation}-{cluster}", bundle.REPORT)[-NEWEST:]):
+        path = folder / bundle.REPORT
         try:
             doubt = proof.doubt(folder, trusted, run)
             report = json.loads(path.read_text(encoding="utf-8"))

@@ -24,7 +24,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.repetition_rules import Repetition, repetitions
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html, sealed
 
 #: Columns of the table: heading, and field of a report's summary. Values are seconds unless they are in COUNTS.
 COLUMNS: t.Final = (
@@ -67,10 +67,10 @@ class Row:
 def folders(directory: Path, series: str, cluster: str | None = None) -> list[Path]:
     """The evidence of a series of drills on a cluster, the oldest first."""
     found = []
-    for timeline in directory.glob(f"*/{bundles.TIMELINE}"):
-        events = Bundle(timeline.parent).events()
+    for folder in sealed.folders(directory, "*"):
+        events = Bundle(folder).events()
         if events and events[0].get("series") == series and cluster in (None, events[0].get("cluster")):
-            found.append((events[0]["utc"], timeline.parent))
+            found.append((events[0]["utc"], folder))
     return [path for _utc, path in sorted(found)]
 
 

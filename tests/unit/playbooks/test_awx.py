@@ -116,6 +116,7 @@ def test_the_playbook_awx_names_what_is_wrong(tmp_path: Path, given: dict[str, s
         "resilience_awx_project": "Our databases",
         "resilience_awx_token": "read",
         "resilience_cluster": "orders",
+        "resilience_evidence_key": "key",
     }
     (tmp_path / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}")
     ended = played(tmp_path, "fraiseql.resilience.awx", "-e", json.dumps({**usual, **given}))

@@ -19,6 +19,7 @@ LISTED = re.compile(r"^\s*?-?\s*?(?:hosts|(?:ansible\.builtin\.)?(?:include|impo
 OBJECTS: t.Final = yaml.safe_load((FOLDER / "controller" / "objects.yml").read_text(encoding="utf-8"))
 MODULES: t.Final = {
     "controller_execution_environments": "execution_environment",
+    "controller_credential_types": "credential_type",
     "controller_credentials": "credential",
     "controller_templates": "job_template",
     "controller_workflows": "workflow_job_template",
