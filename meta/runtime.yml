@@ -15,11 +15,14 @@ action_groups:
     - cluster_info
     - configuration
     - confirmation
+    - contact_trial
     - content_manifest
+    - continuity
     - demotion
     - detection_info
     - evidence
     - evidence_copies
+    - exercise
     - fencing
     - files
     - gameday
@@ -81,6 +84,8 @@ plugin_routing:
     cluster_info:
       action_plugin: fraiseql.resilience.require
     configuration:
+      action_plugin: fraiseql.resilience.require
+    contact_trial:
       action_plugin: fraiseql.resilience.require
     content_manifest:
       action_plugin: fraiseql.resilience.require

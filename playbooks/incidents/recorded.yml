@@ -102,6 +102,8 @@
         action_owner: "{{ resilience_incident_action_owner | default(omit) }}"
         action_due: "{{ resilience_incident_action_due | default(omit) }}"
         reached: "{{ resilience_incident_reached | default(omit) }}"
+        decided: "{{ resilience_incident_decided | default(omit) }}"
+        reported: "{{ resilience_incident_reported | default(omit) }}"
         next_update: "{{ resilience_incident_next_update | default(omit) }}"
         drill: "{{ resilience_incident_drill | default(omit) }}"
         another: "{{ resilience_incident_another | default(omit) }}"

@@ -1,11 +1,13 @@
 ---
 # Imported on one host after evidence is sealed. The first host that answers gets the copy: a repository host, or else an observer.
-# May have: copies_operations, whose earlier evidence later tasks need; copies_state=read, to only read it, from all these hosts.
+# May have: copies_operations, whose earlier evidence later tasks need; copies_state=read, to only read it, from all these hosts;
+# copies_since, the day from which all of it is needed.
 - name: evidence_copies | Exchange sealed evidence with the hosts that keep copies
   fraiseql.resilience.evidence_copies:
     state: "{{ copies_state | default('added') }}"
     cluster: "{{ resilience_cluster }}"
     operations: "{{ copies_operations | default([]) }}"
+    since: "{{ copies_since | default(omit) }}"
     evidence: "{{ resilience_evidence_directory | default('evidence') }}"
     directory: "{{ hostvars[copies_host].resilience_evidence_copies_directory | default(omit) }}"
     timeout: "{{ hostvars[copies_host].resilience_evidence_copies_timeout | default(omit) }}"

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import time
 import typing as t
 from collections.abc import Mapping, Sequence
@@ -18,6 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import (
     collected_rules,
     copies,
+    duty_rules,
     incident_rules,
     journal_rules,
     message_rules,
@@ -29,6 +31,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.sever
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.availability_rules import State
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, incident_review, incident_screen
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity import source
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import trust
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import levels
 
 Result = dict[str, t.Any]
@@ -48,6 +52,8 @@ ARGUMENTS: t.Final[Result] = {
     "severity": {"type": "str", "choices": list(LEVELS)},
     **{name: {"type": "str"} for name in TEXTS},
     "reached": {"type": "str", "choices": list(incident_rules.REACHED)},
+    "decided": {"type": "list", "elements": "str", "choices": list(duty_rules.DECISIONS)},
+    "reported": {"type": "list", "elements": "str", "choices": [duty.id for duty in duty_rules.DUTIES]},
     "drill": {"type": "bool", "default": False},
     "another": {"type": "bool", "default": False},
     "anyway": {"type": "bool", "default": False},
@@ -118,6 +124,7 @@ class _Work:
         self._evidence = Path(given["evidence"]).absolute()
         self._own = self._evidence / "incidents"
         self._problems: list[str] = []
+        self._plan = self._continuity_plan()
         self._journals = self._merged()
         parsed = {name: journal_rules.read(text) for name, text in self._journals.items()}
         self._wrong = {name: journal.problems for name, journal in parsed.items()}
@@ -134,6 +141,19 @@ class _Work:
         answer = states[self._given["state"]]()
         return {**answer, **({"warnings": self._problems} if self._problems else {})}
 
+    def _continuity_plan(self) -> Mapping[str, t.Any]:
+        """The cluster's plan, or else one with all duties. A wrong plan must not stop the record of an incident."""
+        given = trust.variable(source.VARIABLE, self._variables, self._cluster, self._action._templar.template)
+        path, plan = source.located(given, self._variables), dict[str, t.Any]()
+        with contextlib.suppress(ResilienceError):
+            plan = dict(source.read(path).plan)
+        if not plan and (given or path.exists()):
+            self._problems.append(f"{path} is not a valid continuity plan, so the deadlines of all laws are shown")
+        return plan if plan.get("cluster") == self._cluster else {"duties": duty_rules.LAWS, "messages": {}}
+
+    def _duties(self, incident: Incident) -> list[str]:
+        return incident_screen.duties(incident, self._plan["duties"], self._now, self._command)
+
     def _merged(self) -> dict[str, str]:
         """The journals of all copies, by the incident's ID."""
         read = list(self._given["journals"])
@@ -149,6 +169,7 @@ class _Work:
     def _shown(self) -> Result:
         there = [one for one in self._found if one.is_open]
         screen = incident_screen.overview(self._found, self._cluster, self._now, self._command)
+        screen += [line for one in self._found for line in self._duties(one)]
         return {"changed": False, "open": [one.id for one in there], "screen": screen}
 
     def _opened(self) -> Result:
@@ -193,6 +214,7 @@ class _Work:
             entries = [*entries, self._entry("called")]
         journal = journal_rules.added(before, entries)
         screen = incident_screen.recorded(incident, done, ready, held, self._command, check=self._action.check)
+        screen += self._duties(incident)
         return {
             "changed": journal != before, "incident": name, "severity": incident.severity, "call": call,
             "messages": ready, "not_ready": held, "post": self._post(incident, ready if entries else {}),
@@ -240,6 +262,7 @@ class _Work:
         new = was_open or self._given["reached"]
         all_clear = ready.get(message_rules.ALL_CLEAR, "") if incident.channel and new else ""
         screen = incident_screen.closed(incident, moments, path, ready, held, self._command, check=self._action.check)
+        screen += self._duties(incident)
         return {
             "changed": True, "incident": incident.id, "severity": incident.severity, "call": "", "messages": ready,
             "not_ready": held, "post": all_clear, "review": f"{path}/{incident_review.REVIEW}" if path else None,
@@ -247,8 +270,9 @@ class _Work:
         }  # fmt: skip
 
     def _messages(self, incident: Incident) -> tuple[dict[str, str], dict[str, str]]:
-        audiences = (message_rules.COLLEAGUES, message_rules.CUSTOMERS)
-        return message_rules.messages(incident, audiences, self._given["messages"], self._hosts())
+        crisis = self._plan["messages"] if incident.severity == SEV1 else {}
+        audiences = (message_rules.COLLEAGUES, message_rules.CUSTOMERS, *crisis)
+        return message_rules.messages(incident, audiences, {**self._given["messages"], **crisis}, self._hosts())
 
     def _post(self, incident: Incident, ready: Mapping[str, str]) -> str:
         """The text for the incident's channel. The first one names the runbook."""

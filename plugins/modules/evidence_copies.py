@@ -37,6 +37,9 @@ options:
     type: list
     elements: str
     default: []
+  since:
+    description: Also read all folders from this day on, such as V(2027-01-04), if there are more than a hundred.
+    type: str
   evidence:
     description: Directory of the evidence on the control node. Folders that it has are not read from the host.
     type: path
@@ -112,6 +115,7 @@ def argument_spec() -> dict[str, t.Any]:
         "state": {"type": "str", "choices": ["added", "read"], "default": "added"},
         "cluster": {"type": "str", "required": True},
         "operations": {"type": "list", "elements": "str", "default": []},
+        "since": {"type": "str"},
         "evidence": {"type": "path", "default": "evidence"},
         "directory": {"type": "path"},
         "timeout": {"type": "int", "default": 30},
@@ -127,7 +131,7 @@ def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
     added = [str(directory / name) for name, packed in given.items() if copies.add(directory, name, packed)]
     known = {*params["known"], *given}
     with owned_files.refusing(directory, "read"), owned_files.as_owner(directory / "folder", reading=True):
-        found = copies.newest(directory, params["cluster"], params["operations"])
+        found = copies.newest(directory, params["cluster"], params["operations"], params["since"])
         folders = {path.name: copies.pack(path) for path in found if path.name not in known}
     return {"changed": bool(added), "added": added, "folders": folders}
 

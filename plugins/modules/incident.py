@@ -92,6 +92,23 @@ options:
     description: What the incident has reached. This replaces what was measured.
     type: str
     choices: [acknowledged, mitigated, resolved]
+  decided:
+    description: Decisions of a person that start the deadlines of reporting duties.
+    type: list
+    elements: str
+    choices: [aware, classified_major, personal_data]
+  reported:
+    description: Reports that were sent to an authority.
+    type: list
+    elements: str
+    choices:
+      - nis2_early_warning
+      - nis2_notification
+      - nis2_final_report
+      - dora_notification
+      - dora_intermediate_report
+      - dora_final_report
+      - gdpr_notification
   next_update:
     description: >-
       When the next message follows. By default, as late as the severity allows.

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import moment
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import (
+    duty_rules,
     incident_rules,
     message_rules,
     review_rules,
@@ -22,6 +23,8 @@ Command = t.Callable[..., str]
 AUDIENCES: t.Final = {
     message_rules.COLLEAGUES: "colleagues",
     message_rules.CUSTOMERS: "customers",
+    message_rules.EXECUTIVES: "executives",
+    message_rules.MEDIA: "the media",
     message_rules.ALL_CLEAR: "colleagues and customers (all-clear)",
 }
 
@@ -83,6 +86,22 @@ def closed(
             ),
         )  # fmt: skip
     return lines
+
+
+def duties(incident: Incident, laws: t.Collection[str], now: float, command: Command) -> list[str]:
+    """The reports to authorities, as long as one of them is not sent."""
+    found = duty_rules.deadlines(incident.entries, laws)
+    waiting = [one.duty.id for one in found if one.sent is None]
+    if not waiting or (incident.drill and not incident.is_open):
+        return []
+    lines = ["", f"{message_rules.DRILL if incident.drill else ''}Reports about {incident.id}:"]
+    for one in found:
+        sent = f"sent at {incident_rules.minute(one.sent.isoformat())}" if one.sent else "not sent"
+        late = ", LATE" if (one.sent.timestamp() if one.sent else now) > one.due.timestamp() else ""
+        lines.append(f"  {one.duty}: due by {incident_rules.minute(one.due.isoformat())}, {sent}{late}")
+    state = "noted" if incident.is_open else "closed"
+    record = command(**_id(incident), resilience_incident_state=state, resilience_incident_reported=waiting[0])
+    return [*lines, f"  {duty_rules.CAUTION}", *_next("Record a report after you have sent it", record)]
 
 
 def called(call: str, done: bool) -> list[str]:

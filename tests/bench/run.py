@@ -30,6 +30,7 @@ import awx_objects
 import backup_tps
 import bad_changes
 import ci
+import continuity_plans
 import exposure
 import fired
 import first_response
@@ -95,6 +96,7 @@ MEASUREMENTS = {
     "passwords": Measurement(ours=rounds.passwords, rounds=3),
     "controls": Measurement(ours=rounds.controls, rounds=10),
     "status": Measurement(ours=rounds.status, rounds=10),
+    "continuity": Measurement(ours=continuity_plans.seconds),
     "window": Measurement(ours=window.large_repository, rounds=10, here=True),
     "verify_standard_1gb": Measurement(
         ours=verify_standard.ours(1),
@@ -128,6 +130,7 @@ MEASUREMENTS = {
     "imports": Measurement(ours=imports.between_packages, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
     "ci": Measurement(ours=ci.minutes, rounds=1, here=True),
+    "contradictions": Measurement(ours=continuity_plans.found, reference=continuity_plans.total, rounds=1, here=True),
     "linter": Measurement(ours=linter.found, reference=linter.total, rounds=1, here=True),
     "awx_objects": Measurement(ours=awx_objects.changed, rounds=1, here=True),
     "exposure": Measurement(ours=exposure.most, rounds=1, here=True),

@@ -23,6 +23,7 @@ ROWS = (
     {"probe"},
     {"health"},
     {"incident"},
+    {"continuity"},
 )
 ROW = {name: place for place, names in enumerate(ROWS) for name in names}
 #: What reaches a file, a process, a network or a clock.

@@ -31,15 +31,18 @@ FOLDER = re.compile(r"\d{8}T\d{6}Z-(?P<operation>\w+)-(?P<cluster>[\w.-]+)")
 Packed = Mapping[str, str]
 
 
-def newest(directory: Path, cluster: str, operations: Sequence[str]) -> list[Path]:
-    """The cluster's newest sealed folders of each operation that matches a pattern in ``operations``."""
+def newest(directory: Path, cluster: str, operations: Sequence[str], since: str | None = None) -> list[Path]:
+    """The cluster's newest sealed folders of each operation that matches a pattern in ``operations``.
+
+    :param since: a day such as 2027-01-04. All folders from this day on count as newest.
+    """
     found = []
     counted: Counter[str] = Counter()
     for manifest in sorted(directory.glob(f"*/{signature.MANIFEST}"), reverse=True):
         name = FOLDER.fullmatch(manifest.parent.name)
         if name and name["cluster"] == cluster and any(fnmatchcase(name["operation"], one) for one in operations):
             counted[name["operation"]] += 1
-            if counted[name["operation"]] <= NEWEST:
+            if counted[name["operation"]] <= NEWEST or (since and name[0] >= since.replace("-", "")):
                 found.append(manifest.parent)
     return found
 

@@ -52,10 +52,11 @@ def _join(path: str, where: str) -> str:
 Reasons = t.Iterator[tuple[str, str]]
 
 
-def _type(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
+def _type(value: t.Any, expected: t.Any, schema: Schema) -> Reasons:
     allowed = [expected] if isinstance(expected, str) else expected
     if not any(_TYPES[name](value) for name in allowed):
-        yield "", f"{value!r} is not {' or '.join(allowed)}"
+        title = schema.get("title") if "pattern" in schema else None
+        yield "", f"{value!r} is not {title or ' or '.join(allowed)}"
 
 
 def _const(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
@@ -68,14 +69,19 @@ def _enum(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
         yield "", f"{value!r} is not one of {', '.join(map(str, expected))}"
 
 
-def _pattern(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
+def _pattern(value: t.Any, expected: t.Any, schema: Schema) -> Reasons:
     if isinstance(value, str) and not re.search(expected, value):
-        yield "", f"{value!r} does not match {expected}"
+        yield "", f"{value!r} is not {schema['title']}" if "title" in schema else f"{value!r} does not match {expected}"
 
 
 def _minimum(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
     if _TYPES["number"](value) and not value >= expected:
         yield "", f"{value!r} is below {expected}"
+
+
+def _maximum(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
+    if _TYPES["number"](value) and value > expected:
+        yield "", f"{value!r} is above {expected}"
 
 
 def _min_length(value: t.Any, expected: t.Any, _schema: Schema) -> Reasons:
@@ -108,6 +114,7 @@ _KEYWORDS: t.Final[dict[str, t.Callable[[t.Any, t.Any, Schema], Reasons]]] = {
     "enum": _enum,
     "pattern": _pattern,
     "minimum": _minimum,
+    "maximum": _maximum,
     "minLength": _min_length,
     "required": _required,
     "additionalProperties": _additional,

@@ -17,6 +17,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.silen
 
 #: This alert always fires. Without it, the service outside the site raises an alarm.
 WATCHDOG = "Watchdog"
+#: The label of the alerts of a communication drill. They are acknowledged only by their name.
+DRILL = "communication_drill"
 #: The reason in each silence that is an acknowledgement.
 COMMENT = "acknowledged"
 
@@ -47,7 +49,7 @@ def chosen(alerts: t.Iterable[Alert], cluster: str, name: str | None) -> str | N
     own = [one for one in alerts if one.cluster == cluster and one.name != WATCHDOG]
     if name:
         return name if name in {one.name for one in own} else None
-    calling = sorted({one.name for one in own if not one.muted})
+    calling = sorted({one.name for one in own if not one.muted and DRILL not in one.labels})
     if len(calling) > 1:
         raise InputError(
             f"{len(calling)} alerts of {cluster} fire, but this command acknowledges one alert at a time",

@@ -70,16 +70,24 @@ class Place:
         return json.dumps({"tls_server_config": {**own, "client_auth_type": "RequireAndVerifyClientCert"}})
 
 
-def refusal(receiver: Receiver, cluster: str, place: Place, timeout: float) -> str | None:
+def refusal(
+    receiver: Receiver,
+    cluster: str,
+    place: Place,
+    timeout: float,
+    alert: str = "TEST",
+    said: t.Mapping[str, str] | None = None,
+) -> str | None:
     """Send the test message. Returns None if the receiver accepted it, or else the reason.
 
+    :param said: the alert's annotations, instead of those of a test.
     :raises UnknownError: the temporary Alertmanager does not start.
     """
     deadline = Deadline(timeout)
     with _running(receiver, place) as running:
         running.wait_until_ready(deadline)
-        labels = {"alertname": "TEST", "severity": receiver.severity, "cluster": cluster}
-        said = {
+        labels = {"alertname": alert, "severity": receiver.severity, "cluster": cluster}
+        said = said or {
             "summary": f"This is a TEST of the receiver {receiver.name}. No action is needed.",
             "description": "The setup sends this message to each new or changed receiver of alerts.",
             "next": "nothing.",

@@ -177,6 +177,7 @@ class Backup:
             "stopped": self.stopped,
             "size": self.size,
             "repository_size": self.repository_size,
+            "added_size": self.alone,
             "error": self.error,
             "references": list(self.references),
         }

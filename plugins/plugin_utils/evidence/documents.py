@@ -9,11 +9,28 @@ import json
 import typing as t
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import schema
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle, schema
 
 #: The schemas are in the folder of the playbooks, which an installed collection always has.
 SCHEMAS = Path(__file__).resolve().parents[3] / "playbooks" / "schemas"
+
+
+def kept(files: t.Mapping[Path, str], *, check_mode: bool) -> bool:
+    """Write each file that differs. Returns whether one did.
+
+    :raises InputError: a file cannot be written.
+    """
+    try:
+        new = {path: text for path, text in files.items() if not path.exists() or path.read_bytes() != text.encode()}
+        for path in () if check_mode else new:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            bundle.write(path, new[path].encode())
+    except OSError as error:
+        raise InputError(
+            f"the page cannot be written: {error}", next_step="set resilience_report_directory to a writable directory"
+        ) from error
+    return bool(new)
 
 
 def written(

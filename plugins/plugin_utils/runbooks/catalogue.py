@@ -59,6 +59,11 @@ def _yaml(text: str) -> t.Any:
     return yaml.load(text, Loader=_LOADER)  # noqa: S506 - a SafeLoader
 
 
+def loaded(text: str) -> t.Any:
+    """A YAML document, with dates as text."""
+    return yaml.load(text, Loader=_Dates)  # noqa: S506 - a SafeLoader, too
+
+
 def schema() -> Schema:
     path = TOP / "playbooks" / "schemas" / "runbook.schema.json"
     return t.cast("Schema", json.loads(path.read_text(encoding="utf-8")))
@@ -121,7 +126,7 @@ def _beside(folder: Path) -> Beside:
 
 def _document(path: Path) -> t.Any:
     try:
-        return yaml.load(path.read_text(encoding="utf-8"), Loader=_Dates)  # noqa: S506 - a SafeLoader, too
+        return loaded(path.read_text(encoding="utf-8"))
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise InputError(
             f"the runbook is not valid YAML: {error}", given=str(path), next_step="correct the file"
@@ -141,7 +146,7 @@ def known_to_run(of: Iterable[Source], books: Iterable[Runbook]) -> Known:
 def known(of: Iterable[Source]) -> Known:
     """Everything that these runbooks may name. Of links and tests, only those in the runbooks are checked."""
     of = list(of)
-    alerts, metrics = _rules()
+    alerts, metrics = alert_rules()
     playbooks = {path.stem: path.read_text(encoding="utf-8") for path in (TOP / "playbooks").glob("*.yml")}
     links, unseen = _links({link for source in of for link in _references(source.document)})
     return Known(
@@ -160,7 +165,7 @@ def known(of: Iterable[Source]) -> Known:
     )
 
 
-def _rules() -> tuple[set[str], set[str]]:
+def alert_rules() -> tuple[set[str], set[str]]:
     """Alerts of role monitoring, and the metrics that its rules read or record."""
     path = TOP / "roles" / "monitoring" / "files" / "alerts.yml"
     rules = [rule for group in _yaml(path.read_text(encoding="utf-8"))["groups"] for rule in group["rules"]]

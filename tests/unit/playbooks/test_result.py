@@ -35,7 +35,7 @@ def run(
 @pytest.mark.parametrize(
     ("name", "options"),
     [
-        ("gameday", ("--limit", "pg-a1")),
+        ("continuity", ("--limit", "pg-a1")),
         ("status", ("--tags", "typo")),
         ("runbooks.agent_down.respond", ("--skip-tags", "untagged")),
         ("site", ("-e", "resilience_cluster=typo")),
@@ -51,12 +51,12 @@ def test_a_run_without_any_task_fails(tmp_path: Path, name: str, options: tuple[
 
 def test_tasks_that_always_run_are_not_the_work(tmp_path: Path) -> None:
     """The first play of site has the tag always."""
-    code, _error = run(tmp_path, "fraiseql.resilience.gameday", "--tags", "typo", tasks=[PING], tags=["always"])
+    code, _error = run(tmp_path, "fraiseql.resilience.runbook", "--tags", "typo", tasks=[PING], tags=["always"])
     assert code == 1
 
 
 def test_a_site_can_tag_all_its_tasks_with_always(tmp_path: Path) -> None:
-    code, error = run(tmp_path, "fraiseql.resilience.gameday", "--limit", "obs", tasks=[PING], tags=["always"])
+    code, error = run(tmp_path, "fraiseql.resilience.runbook", "--limit", "obs", tasks=[PING], tags=["always"])
     assert code == 0, error
 
 
@@ -65,6 +65,6 @@ def test_a_site_can_tag_all_its_tasks_with_always(tmp_path: Path) -> None:
 )
 def test_a_run_that_ends_at_a_host_that_is_off_names_it(tmp_path: Path, task: dict[str, t.Any]) -> None:
     ignored = {**PING, "delegate_to": "pg-b1", "ignore_unreachable": True}
-    code, error = run(tmp_path, "fraiseql.resilience.gameday", "--check", tasks=[ignored, {**PING, **task}])
+    code, error = run(tmp_path, "fraiseql.resilience.runbook", "--check", tasks=[ignored, {**PING, **task}])
     assert code == 4
     assert "cannot reach pg-b1." in error and "own.yml --check -e resilience_cluster=orders" in error, error

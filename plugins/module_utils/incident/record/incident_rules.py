@@ -35,14 +35,14 @@ VARIABLES: t.Final = {
         name: f"resilience_incident_{name}"
         for name in (
             "summary", "impact", "progress", "note", "at", "began", *ROLES, "action", "action_owner", "action_due",
-            "reached", "next_update", "drill", "another",
+            "reached", "decided", "reported", "next_update", "drill", "another",
         )
     },
 }  # fmt: skip
 #: Options that change what people outside the incident must know, so that a new message is due.
 NEWS = ("severity", "summary", "impact", "progress", "next_update")
 #: Options that add an entry to an open incident.
-NOTES = (*NEWS, "note", *ROLES, "action", "reached", "drill")
+NOTES = (*NEWS, "note", *ROLES, "action", "reached", "decided", "reported", "drill")
 _CLOCK = re.compile(r"([01]\d|2[0-3]):([0-5]\d)Z?\Z")
 #: Seconds by which the clocks of two hosts may differ before a time counts as being in the future.
 AHEAD = 60.0
@@ -307,6 +307,7 @@ def _notes(given: Mapping[str, t.Any], stamp: _Stamp) -> Iterator[Entry]:
         yield stamp.entry("note", text=given["note"])
     if given.get("reached"):
         yield stamp.entry("reached", what=given["reached"])
+    yield from (stamp.entry(kind, what=what) for kind in ("decided", "reported") for what in given.get(kind) or ())
     if given.get("action"):
         owner, due = given.get("action_owner") or "", given.get("action_due") or ""
         yield stamp.entry("action", text=given["action"], owner=owner, due=due)

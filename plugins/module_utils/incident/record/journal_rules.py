@@ -31,6 +31,8 @@ TEXTS_OF: t.Final = {
     "progress": ("progress",),
     "note": ("text",),
     "reached": ("what",),
+    "decided": ("what",),
+    "reported": ("what",),
     "action": ("text",),
     "message": ("next_update",),
     "channel": ("channel", "link"),

@@ -16,6 +16,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.recor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record.incident_rules import Incident
 
 COLLEAGUES, CUSTOMERS, ALL_CLEAR = AUDIENCES = ("colleagues", "customers", "all_clear")
+#: A continuity plan has the texts for these audiences.
+EXECUTIVES, MEDIA = "executives", "media"
 #: A site can replace these texts with resilience_incident_messages.
 TEMPLATES: t.Final = {
     COLLEAGUES: (
@@ -134,7 +136,7 @@ def messages(
         text = filled(templates.get(audience) or TEMPLATES[audience], fields)
         found = blanks(text)
         # Without a text for customers, only colleagues got a message, and only they get the all-clear.
-        outside = audience == CUSTOMERS or (audience == ALL_CLEAR and incident.impact)
+        outside = audience in (CUSTOMERS, MEDIA) or (audience == ALL_CLEAR and incident.impact)
         named = internal_names(text, hosts) if outside else []
         if found:
             held[audience] = f"{', '.join(found)} is not filled"

@@ -87,6 +87,8 @@ _TEXTS: t.Final = {
     "progress": "Progress: {progress}",
     "note": "{text}",
     "reached": "The incident is {what}",
+    "decided": "Decision for the reporting duties: {what}",
+    "reported": "Report sent: {what}",
     "action": "Open action: {text}",
     "message": "Messages were written; the next ones are due by {next_update}",
     "channel": "The incident's channel is {link}",

@@ -109,3 +109,10 @@ def test_daily_verifications_do_not_hide_an_older_drill(tmp_path: Path) -> None:
         seal(tmp_path / name, {})
     assert len(copies.newest(tmp_path, "lab", ["*"])) == 101
     assert copies.newest(tmp_path, "lab", ["*"])[-1:] == copies.newest(tmp_path, "lab", ["drill"]) == [tmp_path / NAME]
+
+
+def test_all_folders_since_a_day_are_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(copies, "NEWEST", 1)
+    folders = [seal(tmp_path / f"2027010{day}T000000Z-drill-lab", {}) for day in (3, 2, 1)]
+    assert copies.newest(tmp_path, "lab", ["*"]) == folders[:1]
+    assert copies.newest(tmp_path, "lab", ["*"], "2027-01-02") == folders[:2]

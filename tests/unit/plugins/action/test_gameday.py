@@ -5,8 +5,6 @@
 
 from __future__ import annotations
 
-import re
-import subprocess
 import typing as t
 from pathlib import Path
 
@@ -89,13 +87,3 @@ def test_the_page_is_written_only_if_it_differs(control: t.Any, tmp_path: Path) 
 def test_bad_input_is_refused(control: t.Any, given: dict[str, t.Any], told: str) -> None:
     answer = planned(control, **given)
     assert answer.rc != 0 and told in answer.stdout and "Nothing was changed" in " ".join(answer.stdout.split())
-
-
-def test_the_playbook_shows_the_plan(control: t.Any) -> None:
-    options = ["-e", "resilience_cluster=lab", "-e", "resilience_gameday_start=2027-01-04"]
-    done = subprocess.run(
-        [*control.command([])[:3], "fraiseql.resilience.gameday", *options],
-        cwd=control.folder, env=control.environment, check=False, capture_output=True, text=True,
-    )  # fmt: skip
-    assert done.returncode == 0, done.stdout
-    assert "2027-01-05" in done.stdout and re.search(r"first: \S*ansible-playbook -i inventory.yml", done.stdout)

@@ -9,6 +9,7 @@ import contextlib
 import json
 import os
 import platform
+import re
 import shutil
 import ssl
 import subprocess
@@ -18,12 +19,15 @@ import time
 import typing as t
 import urllib.error
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import local_port
 import loopback
 import pytest
 import yaml
+from evidence_folders import make_key
+from local_play import played
 from responder_site import Site
 from waiting import eventually
 
@@ -33,6 +37,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.respo
     SURELY_OVER_SECONDS,
     AcknowledgementsEnded,
 )
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity.source import EXAMPLE
 
 NTFY = Path(sys.executable).parent / "ntfy"
 
@@ -79,7 +84,7 @@ class Ntfy:
         request = urllib.request.Request(address, headers={"Authorization": f"Bearer {self.token}"})
         with urllib.request.urlopen(request, context=self._context) as answer:
             found = [json.loads(line) for line in answer]
-        return [one for one in found if one["title"].endswith(f": {alert}")]
+        return [one for one in found if re.search(f": {alert}$", one["title"])]
 
 
 @pytest.fixture(scope="module")
@@ -243,3 +248,34 @@ def test_the_port_for_phones_serves_nothing_else(site: Site) -> None:
     for path, data in (("/livez", None), ("/alerts", body), ("/copies", body), ("/ntfy", body), ("/../x", body)):
         with pytest.raises(urllib.error.HTTPError):
             urllib.request.urlopen(f"{address}{path}", data, context=context)
+
+
+@pytest.mark.acceptance
+def test_a_communication_drill_records_who_answered(site: Site, ntfy: Ntfy, folder: Path) -> None:
+    """Anna and Ben share a phone. Only Anna's message is acknowledged."""
+    control = folder / "site"
+    plan = re.sub(r"receiver: .*", "receiver: Anna Bergström", EXAMPLE.read_text(encoding="utf-8"))
+    (control / "continuity.yml").write_text(plan.replace("cluster: orders", f"cluster: {loopback.CLUSTER}"))
+    given = {
+        "resilience_cluster": loopback.CLUSTER, "resilience_exercise": "communication",
+        "resilience_exercise_seconds": 20, "resilience_evidence_key": str(make_key(control / "key")),
+        "__resilience_root": str(control / "host"),
+    }  # fmt: skip
+    with ThreadPoolExecutor() as pool:
+        running = pool.submit(played, control, "fraiseql.resilience.exercise", "-e", json.dumps(given))
+        eventually(lambda: running.done() or ntfy.messages("Drill.*"))
+        assert not running.done(), running.result().stdout
+        assert tap(site, ntfy.messages("Drill.*")[0])[0] == 200
+    said = running.result().stdout
+    assert "The exercise failed: Ben Okafor: no answer" in said and ntfy.token not in said
+    [path] = control.glob("evidence/*-communication-*/report.json")
+    report = json.loads(path.read_text())
+    assert {one["name"]: one["verdict"] for one in report["checks"]} == {
+        "anna": "passed",
+        "ben": "failed",
+        "carla": "unknown",
+    }
+    assert report["details"]["answers"]["anna"]["author"] == "Anna Bergström"
+    # The cluster's own Alertmanager has paged no one, and the alerts have ended.
+    assert [one["message"][:5] for one in ntfy.messages("Drill.*")] == ["DRILL"] * 2
+    assert "Drill" not in str(site.alertmanager("GET", "/api/v2/alerts"))

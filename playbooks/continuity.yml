@@ -1,0 +1,28 @@
+---
+# Check the continuity plan against the inventory, the repositories and the signed evidence. Print each contradiction and each promise
+# without proof, and write the plan as one page. Nothing is changed on any host.
+#
+#   ansible-playbook -i inventory.yml fraiseql.resilience.continuity          # reads continuity.yml beside the inventory
+#   … -e resilience_continuity_file=plans/orders.yml -e resilience_report_directory=/srv/reports
+#   … -e resilience_continuity_strict=true                                    # also fail for a promise without proof
+- name: Check the continuity plan
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Check the continuity plan and write its page
+      ansible.builtin.import_tasks: tasks/plan_checked.yml
+      vars:
+        plan_state: checked
+
+    - name: Pass the plan's verdict to the next AWX workflow node
+      ansible.builtin.set_stats:
+        data:
+          resilience_continuity_result: "{{ {'verdict': checked.verdict, 'html': checked.html, 'json': checked.json} }}"
+
+    - name: Require a plan without contradictions
+      fraiseql.resilience.require:
+        that: checked.verdict == 'passed' or (checked.verdict == 'unknown' and not resilience_continuity_strict | default(false) | bool)
+        message: "{{ checked.file }} has {{ 'contradictions' if checked.verdict == 'failed' else 'promises without proof' }}"
+        kind: input
+        next_step: correct the lines above or create their proof, then run this command again
+        changed: "{{ not ansible_check_mode }}"

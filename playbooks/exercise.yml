@@ -1,0 +1,26 @@
+---
+# Exercise the continuity plan. No exercise changes the database.
+#
+#   ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due, and the next drills
+#   … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
+#   … -e resilience_exercise=communication                                         # a real message to each contact
+#
+# docs/exercises.md lists the other variables.
+- name: Check the cluster's name and group its hosts
+  ansible.builtin.import_playbook: plays/known_cluster.yml
+
+- name: Run the exercise
+  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  vars:
+    exercise: "{{ resilience_exercise | default('review') }}"
+  tasks:
+    - name: Check that the exercise exists
+      fraiseql.resilience.require:
+        that: exercise in ['review', 'tabletop', 'communication']
+        message: "The exercise {{ exercise }} does not exist. Possible: review, tabletop, communication"
+        kind: input
+        next_step: correct resilience_exercise
+
+    - name: Run the tasks of the exercise
+      ansible.builtin.include_tasks: "tasks/exercise_{{ exercise }}.yml"

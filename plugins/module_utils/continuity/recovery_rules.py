@@ -1,0 +1,119 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compare the RTO and RPO of each failure class with signed evidence. The worst result counts. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import moment, number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.model import (
+    COMMUNICATION,
+    TABLETOP,
+    Evidence,
+    Facts,
+    Finding,
+    Plan,
+    day,
+    objective,
+    seconds,
+    since,
+    spoken,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
+
+#: Failure classes that Patroni repairs without a person.
+AUTOMATIC = ("primary_crash", "primary_host_lost", "primary_unresponsive")
+
+#: Seconds, and the evidence that shows them.
+Measured = tuple[float, tuple[Evidence, ...]]
+
+
+def findings(plan: Plan, facts: Facts) -> Iterator[Finding]:
+    for name in plan["failures"]:
+        if name in facts.site.runbooks:
+            yield from (judged(plan, facts, name, key) for key in ("rto", "rpo"))
+
+
+def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
+    """:param key: ``rto`` or ``rpo``."""
+    aim, path = objective(plan, name, key)
+    runs = [*facts.fresh(plan, "drill", scenario=name), *_emergencies(plan, facts, name)]
+
+    def finding(verdict: Verdict, text: str, *evidence: Evidence) -> Finding:
+        return Finding(key, f"failures.{name}", f"{name}: {key.upper()} {aim}; {text}", verdict, (path,), evidence)
+
+    if failed := [one for one in runs if one.verdict is Verdict.FAILED]:
+        return finding(Verdict.FAILED, "a recovery failed", failed[0])
+    measured = _worst(runs, key)
+    if measured is None:
+        text = f"no signed recovery of {plan['cluster']} measured it since {day(since(plan, facts.now))}"
+        drills = facts.fresh(plan, "drill", scenario=name, lab=True)
+        if lab := _worst(drills, key):
+            return finding(Verdict.UNKNOWN, f"{text}. Lab result: {spoken(lab[0])}, {lab[1][0].verdict.value}", *lab[1])
+        # Most drills destroy hosts, so only a lab gets this advice.
+        playbook = "drill" if facts.site.lab else ""
+        return replace(finding(Verdict.UNKNOWN, text), playbook=playbook, variables={"resilience_scenario": name})
+    total, evidence = measured
+    text = spoken(total)
+    by_person = key == "rto" and not (facts.site.engine == "patroni" and name in AUTOMATIC)
+    decision = max(_decisions(plan, facts, name), key=lambda one: one[0], default=None)
+    if by_person and decision:
+        total, evidence = total + decision[0], evidence + decision[1]
+        text = f"{spoken(total)}: {spoken(decision[0])} until a person decided, {text} to recover"
+    if total > seconds(aim):
+        return finding(Verdict.FAILED, f"measured {text}", *evidence)
+    if unknown := [one for one in runs if one.verdict is Verdict.UNKNOWN]:
+        return finding(Verdict.UNKNOWN, f"measured {text}, but a recovery has the verdict unknown", unknown[0])
+    if by_person and not decision:
+        found = finding(
+            Verdict.UNKNOWN, f"{text} to recover, but the time until a person decides is unknown", *evidence
+        )
+        held = facts.fresh(plan, TABLETOP, scenario=name)
+        wanted = {
+            "resilience_exercise": COMMUNICATION if held else TABLETOP,
+            "resilience_runbook": None if held else name,
+        }
+        return replace(found, playbook="exercise", variables=wanted)
+    return finding(Verdict.PASSED, f"proven {text}", *evidence)
+
+
+def _worst(runs: Sequence[Evidence], key: str) -> Measured | None:
+    measured = [(value, (one,)) for one in runs if (value := _value(one, key)) is not None]
+    return max(measured, key=lambda one: one[0], default=None)
+
+
+def _value(one: Evidence, key: str) -> float | None:
+    if key == "rpo":
+        return number(one.report, "rpo", "seconds")
+    # In an emergency, the probe starts after the fault. So the whole operation counts.
+    return number(one.report, "rto_seconds") if one.report["operation"] == "drill" else one.at - one.began
+
+
+def _emergencies(plan: Plan, facts: Facts, name: str) -> list[Evidence]:
+    """A failover or restore has the failure class of the runbook during which it ran."""
+    followed = facts.fresh(plan, "runbook", scenario=name)
+    operations = facts.fresh(plan, "failover", "restore")
+    return [one for one in operations if any(book.began <= one.began <= book.at for book in followed)]
+
+
+def _decisions(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
+    """Each measured time until a person decided. A drill decides by itself, so it shows none."""
+    emergencies = _emergencies(plan, facts, name)
+    for incident in facts.fresh(plan, "incident"):
+        began = moment(incident.details, "incident", "began_utc")
+        if began is not None and not incident.details["incident"].get("drill"):
+            closed = moment(incident.details, "incident", "closed_utc") or incident.at
+            yield from ((one.began - began, (incident,)) for one in emergencies if began <= one.began <= closed)
+    for training in facts.fresh(plan, "training", scenario=name):
+        # A training does not record the decision. It was made before the repair was verified.
+        if (verified := number(training.details, "training", "seconds", "verified")) is not None:
+            yield verified, (training,)
+    # Players already sit at the table, so the time to reach the first person is added.
+    first = plan["escalation"][0]
+    for drill in facts.fresh(plan, COMMUNICATION):
+        if (answer := number(drill.details, "answers", first["person"], "seconds")) is not None:
+            for tabletop in facts.fresh(plan, TABLETOP, scenario=name):
+                yield seconds(first["after"]) + answer + tabletop.details["decided_seconds"], (tabletop, drill)
