@@ -50,13 +50,13 @@ from pathlib import Path
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import built, problems
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.first_steps import with_steps
-
 
 def alert_rules(rules: str, documentation: str, cluster: str, directory: str = "") -> str:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import built, problems
+    from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
+    from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.first_steps import with_steps
+
     place, schema = Path(directory) if directory else catalogue.RUNBOOKS, catalogue.schema()
     try:
         sources = catalogue.sources(place)

@@ -52,15 +52,15 @@ from pathlib import Path
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import problems
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.observed import Inventory
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
-
 
 def first_response(
     hostvars: t.Mapping[str, t.Any], groups: t.Mapping[str, t.Any], host: str, directory: str = ""
 ) -> dict[str, t.Any]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import problems
+    from ansible_collections.fraiseql.resilience.plugins.plugin_utils.observed import Inventory
+    from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
+
     place = Path(directory) if directory else catalogue.RUNBOOKS
     try:
         inventory = Inventory({"hostvars": hostvars, "groups": groups, "inventory_hostname": host})

@@ -38,12 +38,12 @@ _value:
 import json
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.health.settings import parse
-
 
 def health_problem(configuration: t.Any) -> str:
     """Read the configuration through JSON, as the agent does, to find numbers that a template turned into text."""
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.health.settings import parse
+
     try:
         parse(json.loads(json.dumps(configuration)))
     except InputError as error:

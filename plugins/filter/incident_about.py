@@ -41,11 +41,15 @@ _value:
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.incident_drill_rules import about
+
+def incident_about(journals: t.Mapping[str, str], alert: str) -> dict[str, t.Any]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.incident_drill_rules import about
+
+    return about(journals, alert)
 
 
 class FilterModule:
     """Registers the filter."""
 
     def filters(self) -> dict[str, t.Callable[..., t.Any]]:
-        return {"incident_about": about}
+        return {"incident_about": incident_about}

@@ -48,10 +48,10 @@ _value:
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.incident_drill_rules import checks
-
 
 def incident_drill_checks(done: t.Mapping[str, t.Any], review: t.Mapping[str, t.Any]) -> list[dict[str, str]]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.incident_drill_rules import checks
+
     return [check.as_dict() for check in checks(done, review)]
 
 

@@ -43,13 +43,13 @@ _value:
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import moment, number
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
-
 Line = t.Mapping[str, t.Any]
 
 
 def incidents(lines: t.Sequence[Line], margin: float = 300.0) -> list[dict[str, str]]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import moment, number
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
+
     found = []
     for line in lines:
         begin, seconds = moment(line, "utc"), number(line, "seconds")

@@ -55,13 +55,13 @@ import typing as t
 
 from ansible.errors import AnsibleFilterError
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import generations
-
 
 def key_generations(
     passphrase: str, generation: t.Any, old: t.Mapping[t.Any, str] | None = None, serving: t.Any = None
 ) -> list[dict[str, t.Any]]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import generations
+
     try:
         return [one.as_dict() for one in generations(generation, passphrase, old or {}, serving)]
     except ResilienceError as error:

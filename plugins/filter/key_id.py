@@ -38,11 +38,15 @@ _value:
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id
+
+def key_id(passphrase: t.Any) -> str:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id as of_passphrase
+
+    return of_passphrase(str(passphrase))
 
 
 class FilterModule:
     """Registers the filter."""
 
     def filters(self) -> dict[str, t.Callable[[t.Any], t.Any]]:
-        return {"key_id": lambda passphrase: key_id(str(passphrase))}
+        return {"key_id": key_id}

@@ -59,17 +59,17 @@ _value:
 import dataclasses
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.restart_rules import (
-    Fixed,
-    Member,
-    plan,
-    waiting,
-)
-
 
 def restart_plan(
     said: t.Sequence[dict[str, t.Any]], allowed: bool, primary_allowed: bool, playbook: str = "site"
 ) -> dict[str, t.Any]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.restart_rules import (
+        Fixed,
+        Member,
+        plan,
+        waiting,
+    )
+
     members = [
         Member(
             str(one["name"]), bool(one["primary"]), waiting([Fixed(*fixed) for fixed in one["fixed"]], one.get("file")),

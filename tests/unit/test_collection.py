@@ -235,6 +235,13 @@ def test_modules_write_readable_files_with_a_strict_umask(module: Path) -> None:
         assert ast.unparse(main.body[0]).removeprefix("command.") == "set_common_umask()"
 
 
+@pytest.mark.parametrize("path", sorted((TOP / "plugins" / "filter").glob("*.py")), ids=lambda path: path.stem)
+def test_filters_import_the_collection_only_when_they_are_called(path: Path) -> None:
+    """A task that uses one filter loads the files of all filters. With their imports, that takes half a second."""
+    imports = [node for node in ast.parse(path.read_text(encoding="utf-8")).body if isinstance(node, ast.ImportFrom)]
+    assert [node.module for node in imports if COLLECTION in str(node.module)] == []
+
+
 def test_every_module_is_in_the_action_group() -> None:
     group = load(TOP / "meta" / "runtime.yml")["action_groups"]["resilience"]
     assert group == [module.stem for module in MODULES]
