@@ -30,7 +30,7 @@ FOLDER = TOP / "build" / "acceptance"
 #: Name and addresses differ from those of every other lab.
 LAB = {
     "lab_name": "acceptance", "lab_subnet": "198.19.192.0/20", "lab_directory": str(FOLDER / "lab"),
-    "lab_monitoring": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
+    "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
     "resilience_evidence_directory": str(FOLDER / "evidence"),
 }  # fmt: skip
 #: These tests run last, because they change the lab's keys, passwords and certificates.

@@ -3,6 +3,7 @@
 lab_name: molecule-bookworm
 lab_debian_release: bookworm
 lab_login: sudo
+lab_compile_once: true
 lab_subnet: 198.19.240.0/20
 lab_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/bookworm"
 resilience_cluster: lab

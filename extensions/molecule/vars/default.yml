@@ -3,6 +3,7 @@
 lab_name: molecule-default
 lab_debian_release: trixie
 lab_monitoring: true
+lab_compile_once: true
 lab_subnet: 198.19.224.0/20
 lab_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/default"
 resilience_cluster: lab

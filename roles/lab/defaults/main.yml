@@ -41,5 +41,7 @@ lab_ntfy_program: "{{ ansible_playbook_python | dirname }}/ntfy"
 lab_monitoring: false
 # Whether the lab has an application: FraiseQL's GraphQL server on repo-a and store-b. This machine needs PyPI to create it.
 lab_application: false
+# Whether the hosts keep the compiled code of Ansible's modules. Tests then end sooner, but measured times are shorter than on real hosts.
+lab_compile_once: false
 # Webhook that receives the lab's alerts. /watchdog is added for the watchdog. Empty for port 9087 of this machine on the lab's network.
 lab_webhook: ""

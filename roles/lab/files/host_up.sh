@@ -2,7 +2,8 @@
 # Starts one host and waits until it accepts SSH: host_up.sh HOST ADDRESS. Prints what it changed.
 #
 # Environment: LAB (name), LAB_DIRECTORY, LAB_IMAGE, LAB_HOSTS (host:address ...), LAB_LOGIN (root, sudo or su), LAB_SANDBOX (yes: systemd
-# can confine services), LAB_TIMEOUT (seconds). LAB_CHECK=yes only prints what would change.
+# can confine services), LAB_COMPILE_ONCE (yes: install compile_once.py), LAB_TIMEOUT (seconds).
+# LAB_CHECK=yes only prints what would change.
 set -euo pipefail
 host=$1 address=$2
 here=$(dirname "$(realpath "${BASH_SOURCE[0]}")")
@@ -97,5 +98,9 @@ for unit in "$LAB_DIRECTORY/hosts/$host"/*.service; do
     fail "$(basename "$unit") does not start"
 done
 [ "$LAB_LOGIN" = root ] || podman exec --interactive "$container" sh -s "$LAB_LOGIN" <"$here/login.sh" || fail "ops cannot log in"
+if [ -n "${LAB_COMPILE_ONCE:-}" ]; then
+  podman exec --interactive "$container" sh -c 'install -D -m 0600 /dev/stdin "$(python3 -m site --user-site)/usercustomize.py"' \
+    <"$here/compile_once.py" || fail "compile_once.py could not be installed"
+fi
 reached
 [ -z "$fresh" ] || echo "$host: $fresh"

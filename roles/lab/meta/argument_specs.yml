@@ -105,6 +105,12 @@ argument_specs:
           - It needs another image, so choose it when you create the lab.
         type: bool
         default: false
+      lab_compile_once:
+        description: >-
+          Whether the hosts keep the compiled code of Ansible's modules. Tests then end sooner, but measured times are shorter than on
+          real hosts.
+        type: bool
+        default: false
       lab_application:
         description: >-
           Whether the lab has an application: FraiseQL's GraphQL server on repo-a and store-b. This machine needs PyPI to

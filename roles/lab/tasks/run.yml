@@ -20,6 +20,7 @@
     lab_arguments:
       LAB: "{{ lab_name }}"
       LAB_CHECK: "{{ 'yes' if ansible_check_mode else '' }}"
+      LAB_COMPILE_ONCE: "{{ 'yes' if lab_compile_once | bool else '' }}"
       LAB_DIRECTORY: "{{ lab_path }}"
       LAB_HOSTS: "{{ lab_addresses.items() | map('join', ':') | join(' ') }}"
       LAB_IMAGE: "{{ lab_image_name }}"
