@@ -64,7 +64,7 @@ def observed(sign: Sign) -> str:
     if sign.hazard:
         return f"The playbook status reports {sign.hazard}"
     state = _STATES.get(sign.states[0], f"is {sign.states[0]}")
-    return f"{sign.at.capitalize()}: the check {sign.component} {state}" + (
+    return f"{sign.at.capitalize()}: the check '{sign.component}' {state}" + (
         f" ({sign.measure})" if sign.measure else ""
     )
 

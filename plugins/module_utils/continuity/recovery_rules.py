@@ -86,10 +86,12 @@ def _worst(runs: Sequence[Evidence], key: str) -> Measured | None:
 
 
 def _value(one: Evidence, key: str) -> float | None:
-    if key == "rpo":
-        return number(one.report, "rpo", "seconds")
-    # In an emergency, the probe starts after the fault. So the whole operation counts.
-    return number(one.report, "rto_seconds") if one.report["operation"] == "drill" else one.at - one.began
+    lost = number(one.report, "rpo", "seconds")
+    if one.report["operation"] == "drill":
+        return lost if key == "rpo" else number(one.report, "rto_seconds")
+    # In an emergency, the probe starts after the fault. So it cannot prove that nothing was lost, and the whole
+    # operation counts as the outage.
+    return (lost or None) if key == "rpo" else one.at - one.began
 
 
 def _emergencies(plan: Plan, facts: Facts, name: str) -> list[Evidence]:

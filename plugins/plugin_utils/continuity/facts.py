@@ -41,6 +41,11 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks impor
 #: Returns a variable of the cluster, or None.
 Setting = Callable[[str], t.Any]
 
+UNFINISHED = proof.Doubt(
+    "the drill injected its fault, but did not finish",
+    "find the cause in its timeline.jsonl, then move the folder away and repeat the drill",
+)
+
 
 def site(cluster: str, variables: Mapping[str, t.Any], setting: Setting) -> Site:
     """Needs the groups by function that each playbook creates first."""
@@ -87,7 +92,7 @@ def evidence(directory: Path, plan: Plan, trusted: proof.Trusted, now: float) ->
     for cluster in dict.fromkeys((plan["cluster"], LAB)):
         for folder in _folders(directory, cluster, since(plan, now)):
             try:
-                doubt = proof.doubt(folder, trusted, run)
+                doubt = proof.doubt(folder, trusted, run) if _ended(folder) else UNFINISHED
                 # A summary of drills has no report.
                 if doubt is None and (path := folder / bundle.REPORT).exists():
                     found.append(Evidence(folder.name, json.loads(path.read_text(encoding="utf-8"))))
@@ -104,14 +109,20 @@ def _folders(directory: Path, cluster: str, begin: float) -> Iterable[Path]:
     """Follow-up items do not expire, so tabletop exercises of any age are read."""
     for folder in sealed.folders(directory, f"*-*-{cluster}*", "*"):
         stamp, operation, name = folder.name.split("-", 2)
-        ended = any((folder / one).exists() for one in (signature.MANIFEST, signature.SIGNATURE, bundle.REPORT))
         # A second folder of the same second ends with a number.
-        if (
-            re.fullmatch(rf"{re.escape(cluster)}(-\d+)?", name)
-            and ended
-            and (operation == TABLETOP or stamp >= day(begin).replace("-", ""))
-        ):
+        own = re.fullmatch(rf"{re.escape(cluster)}(-\d+)?", name)
+        counts = operation == TABLETOP or stamp >= day(begin).replace("-", "")
+        if own and counts and (_ended(folder) or (operation == "drill" and _injected(folder))):
             yield folder
+
+
+def _ended(folder: Path) -> bool:
+    return any((folder / one).exists() for one in (signature.MANIFEST, signature.SIGNATURE, bundle.REPORT))
+
+
+def _injected(folder: Path) -> bool:
+    """A recovery that breaks off signs nothing, and may be the worst result."""
+    return any(event.get("mark") == "fault" for event in bundle.Bundle(folder).events())
 
 
 def approval(source: Source, approvers: str | None) -> Finding:

@@ -263,7 +263,8 @@ def test_a_communication_drill_records_who_answered(site: Site, ntfy: Ntfy, fold
     }  # fmt: skip
     with ThreadPoolExecutor() as pool:
         running = pool.submit(played, control, "fraiseql.resilience.exercise", "-e", json.dumps(given))
-        eventually(lambda: running.done() or ntfy.messages("Drill.*"))
+        while not running.done() and not ntfy.messages("Drill.*"):
+            time.sleep(1)
         assert not running.done(), running.result().stdout
         assert tap(site, ntfy.messages("Drill.*")[0])[0] == 200
     said = running.result().stdout

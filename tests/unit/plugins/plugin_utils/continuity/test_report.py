@@ -43,6 +43,15 @@ def test_a_fault_causes_exactly_its_findings(name: str, tmp_path: Path) -> None:
     assert [one["text"] for one, wanted in zip(found, expected, strict=True) if wanted[3] not in one["text"]] == []
 
 
+def test_a_drill_that_broke_off_after_its_fault_is_named(tmp_path: Path) -> None:
+    site = Site(tmp_path, {})
+    events = (TOP / "docs/examples/20261123T140656Z-drill-lab/timeline.jsonl").read_text().splitlines(keepends=True)
+    for name, kept in (("20270110T000000Z-drill-orders", 1), ("20270111T000000Z-drill-orders", -1)):
+        (tmp_path / "evidence" / name).mkdir()
+        (tmp_path / "evidence" / name / "timeline.jsonl").write_text("".join(events[:kept]))
+    assert [(one["verdict"], one["text"][:8]) for one in site.problems()] == [("unknown", "20270111")]
+
+
 def test_each_documented_check_has_a_fault() -> None:
     table = (TOP / "docs/continuity.md").read_text(encoding="utf-8").split("## The checks")[1].split("\n## ")[0]
     tested = {one[0] for fault in FAULTS.values() for one in fault["expected"]}
