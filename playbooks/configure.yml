@@ -20,6 +20,9 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
+    - name: Record the Git commit of the inventory
+      ansible.builtin.include_tasks: tasks/inventory_committed.yml
+
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
         healthy_within: 15

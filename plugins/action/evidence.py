@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import base64
+import json
 import os
 import typing as t
 from pathlib import Path
@@ -200,6 +201,8 @@ class ActionModule(ActionBase):
         for part in [*bundle.reported_inside(), reported]:
             whole = reports.merge(whole, part)
         whole["approvals"] = [*bundle.approved(), *whole.get("approvals", [])]
+        if (origin := bundle.path / bundles.ORIGIN).exists():
+            whole["details"]["inventory_origin"] = json.loads(origin.read_bytes())
         return {"changed": True, **self._seal(bundle, whole, given, variables), **_marks(bundle)}
 
     def _seal(self, bundle: Bundle, whole: Result, given: Result, variables: dict[str, t.Any]) -> Result:

@@ -32,6 +32,7 @@ HARMLESS: t.Final = frozenset({
     "resilience_units",
     "resilience_units_kind",
     # Where evidence goes, and how it is measured.
+    "resilience_approval_directory",
     "resilience_approval", "resilience_approval_mode", "resilience_backup_repo", "resilience_backup_type",
     "resilience_evidence_allowed_signers", "resilience_evidence_directory", "resilience_monitoring",
     "resilience_probe_clients", "resilience_probe_database", "resilience_probe_interval_seconds",

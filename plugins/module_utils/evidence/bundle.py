@@ -27,6 +27,7 @@ REPORT = "report.json"
 PAGE = "report.html"
 TIMELINE = "timeline.jsonl"
 LEDGER = "ledger.jsonl"
+ORIGIN = "inventory_origin.json"
 JUNIT = "junit.xml"
 SCHEMA = "report.schema.json"
 #: Files that this collection writes itself. :meth:`Bundle.add` refuses their names.

@@ -32,7 +32,7 @@ NEW_REQUEST = (
 BOUND = frozenset({
     "resilience_accept_loss", "resilience_accept_unfenced", "resilience_accept_unheld", "resilience_candidate",
     "resilience_candidate_region", "resilience_configure_deadline_seconds", "resilience_controls",
-    "resilience_fence_agent", "resilience_ha_engine", "resilience_home_region",
+    "resilience_configure_require_commit", "resilience_fence_agent", "resilience_ha_engine", "resilience_home_region",
     "resilience_lost_primary", "resilience_lost_region", "resilience_objectives",
     "resilience_postgresql_cluster_name", "resilience_postgresql_port", "resilience_protection",
     "resilience_rejoin_keep", "resilience_repository_backup_age_days", "resilience_repository_before",
