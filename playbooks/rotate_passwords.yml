@@ -99,6 +99,8 @@
 
 - name: Create the new login roles, and let every program use them
   ansible.builtin.import_playbook: site.yml
+  vars:
+    resilience_site_trial: false
   when: not ansible_check_mode
 
 - name: Let the probe clients log in with the new password

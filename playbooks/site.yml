@@ -4,6 +4,8 @@
 #
 #   ansible-playbook -i inventory.yml fraiseql.resilience.site
 #
+# If the cluster runs, the hosts undo a bad configuration by themselves, as with the playbook configure.
+#
 # Plays with the tag upkeep set up timers and monitoring. Clients can write before that, so some drills of the lab start without these
 # plays.
 - name: Check the variables and the hosts of the cluster
@@ -34,6 +36,9 @@
       ansible.builtin.include_role:
         name: fraiseql.resilience.cluster
         tasks_from: survey.yml
+
+- name: Change the configuration of a running cluster as the playbook configure does
+  ansible.builtin.import_playbook: plays/site_trial.yml
 
 - name: Set up etcd for Patroni
   hosts: "{{ resilience_cluster | default('all') }}"
@@ -210,6 +215,17 @@
       fraiseql.resilience.owned_files:
         files:
           - {dest: /var/lib/fraiseql-resilience/incomplete, state: absent}
+
+- name: Record how the cluster is set up
+  hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_observers_group | default('observers') }}"
+  gather_facts: false
+  roles:
+    - fraiseql.resilience.cluster
+  tasks:
+    - name: Record how the cluster is set up
+      fraiseql.resilience.files:
+        files:
+          - {dest: "{{ __resilience_layout_file }}", content: "{{ __resilience_layout | to_json }}\n"}
 
 - name: Report clusters without monitoring
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"

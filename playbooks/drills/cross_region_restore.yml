@@ -28,6 +28,8 @@
 
 - name: Set up PostgreSQL, backups and monitoring on the new hosts
   ansible.builtin.import_playbook: ../site.yml
+  vars:
+    resilience_site_trial: false
 
 - name: Rejoin new members and archive WAL to the new repository host
   ansible.builtin.import_playbook: ../rejoin.yml

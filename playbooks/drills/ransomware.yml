@@ -13,6 +13,8 @@
 
 - name: Create repository 1 again
   ansible.builtin.import_playbook: ../site.yml
+  vars:
+    resilience_site_trial: false
 
 - name: Restore the cluster from repository 2
   ansible.builtin.import_playbook: ../restore.yml

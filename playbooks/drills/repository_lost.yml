@@ -15,6 +15,8 @@
 
 - name: Set up PostgreSQL, backups and monitoring on the new hosts
   ansible.builtin.import_playbook: ../site.yml
+  vars:
+    resilience_site_trial: false
 
 - name: Archive WAL to the new repository host
   ansible.builtin.import_playbook: ../rejoin.yml

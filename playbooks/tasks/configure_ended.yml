@@ -3,6 +3,26 @@
 #
 # A host may have returned its old files in the meantime, or not answer any more. So every host is asked first, and all of them
 # confirm only if none is in refused.
+
+# Prometheus finds an exporter with a new port only after both hosts have changed.
+- name: configure_ended | Check that monitoring works with the new configuration
+  when: refused | length == 0 and 'monitoring' in configure_roles and monitoring_changes | length > 0
+  vars:
+    monitoring_changes: >-
+      {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='configure_checked.changed_files', default=[]) | flatten
+         | select('search', 'prometheus') }}
+  block:
+    - name: configure_ended | Wait until Prometheus has scraped every target
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.monitoring
+        tasks_from: check.yml
+  rescue:
+    - name: configure_ended | Store in a variable which targets do not answer
+      ansible.builtin.set_fact:
+        configure_refused: >-
+          {{ inventory_hostname }}: Prometheus cannot scrape {{ __monitoring_silent.json.data.activeTargets | default([])
+             | rejectattr('health', '==', 'up') | map(attribute='scrapeUrl') | join(', ') | default('any target', true) }}
+
 - name: configure_ended | Check whether every host still uses its new configuration
   when: refused | length == 0 and configure_armed is defined
   block:
@@ -39,7 +59,7 @@
     {{ lost | map('extract', hostvars) | selectattr('__patroni_shared_change', 'defined') | selectattr('__patroni_shared_change.changed')
        | map(attribute='inventory_hostname') }}
   when: >-
-    refused | length > 0 and has_patroni
+    refused | length > 0 and 'patroni' in configure_roles
     and inventory_hostname == groups['resilience_members_' ~ resilience_cluster] | select('in', ansible_play_hosts) | first | default('')
 
 - name: configure_ended | Store the result of the configuration change in a variable

@@ -15,6 +15,7 @@
         application: "{{ application_service ~ '.service' if runs_application else '' }}"
         application_files: "{{ files | map(attribute='dest') if runs_application else [] }}"
       vars:
+        runs_application: "{{ 'application' in configure_roles }}"
         files: "{{ application_files | default([]) + application_secret_files | default([]) }}"
       register: configure_armed
 

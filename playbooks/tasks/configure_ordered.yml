@@ -1,6 +1,6 @@
 ---
 # Included on the observer. Needs: cluster. Makes the group resilience_configured_<cluster>: one standby, the other standbys, the gateways,
-# the primary, and the hosts of the application. The application may need the cluster's new settings, so it changes last.
+# the other hosts, the primary, and the hosts of the application. The application may need the cluster's new settings, so it changes last.
 - name: configure_ordered | Show the order in which hosts are changed
   ansible.builtin.debug:
     msg: "The configuration changes on {{ ordered | join(', then ') }}"
@@ -8,8 +8,12 @@
     gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort }}"
     standbys: "{{ cluster.members | map(attribute='name') | sort }}"
     applications: "{{ groups['resilience_applications_' ~ resilience_cluster] | default([]) }}"
+    others: >-
+      {{ (groups['resilience_repositories_' ~ resilience_cluster] | default([]) + groups['resilience_observers_' ~ resilience_cluster]
+          + groups[resilience_etcd_group | default('etcd')] | default([]) | select('in', groups[resilience_cluster]))
+         | reject('in', applications) }}
     ordered: >-
-      {{ ((standbys + gateways) | unique | reject('==', cluster.primary) + [cluster.primary] | select + applications) | unique }}
+      {{ ((standbys + gateways + others) | unique | reject('==', cluster.primary) + [cluster.primary] | select + applications) | unique }}
 
 - name: configure_ordered | Group the hosts in the order of the change
   ansible.builtin.add_host:

@@ -1,6 +1,10 @@
 ---
 # Included on all hosts at once, in a play with check_mode: true. Sets: configure_refused, the reason, if the new configuration has an
-# error. If files of the host would change, the modules set ansible_facts.resilience_differs.
+# error; configure_plan_seconds. If files of the host would change, the modules set ansible_facts.resilience_differs.
+- name: configure_planned | Store in a variable when the checks begin
+  ansible.builtin.set_fact:
+    configure_plan_began: "{{ now().timestamp() }}"
+
 - name: configure_planned | Check the host's new configuration without writing it
   block:
     - name: configure_planned | Check that the host's secrets are set
@@ -21,3 +25,7 @@
     - name: configure_planned | Record why nothing is changed
       ansible.builtin.set_fact:
         configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) }}"
+
+- name: configure_planned | Store in a variable how long the checks take on this site
+  ansible.builtin.set_fact:
+    configure_plan_seconds: "{{ (now().timestamp() - configure_plan_began) | abs | int }}"

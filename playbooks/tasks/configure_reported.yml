@@ -16,7 +16,8 @@
           # TYPE resilience_configuration_differs gauge
           {% for host in ansible_play_hosts %}
           resilience_configuration_differs{host="{{ host }}"} {{
-            (hostvars[host].configure_refused is defined or hostvars[host].ansible_facts.resilience_differs | default(false)) | int }}
+            (hostvars[host].configure_refused is defined or hostvars[host].configure_missing | length > 0
+             or hostvars[host].ansible_facts.resilience_differs | default(false)) | int }}
           {% endfor %}
           # HELP resilience_configuration_checked_timestamp_seconds When the hosts were compared with the inventory.
           # TYPE resilience_configuration_checked_timestamp_seconds gauge

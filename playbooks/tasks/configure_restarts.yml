@@ -8,7 +8,7 @@
         name: fraiseql.resilience.postgresql
         tasks_from: restarts.yml
       vars:
-        __postgresql_restart_playbook: configure
+        __postgresql_restart_playbook: "{{ trial_playbook }}"
         __postgresql_planning: true
 
     # A standby with a lower value than its primary could not start again.

@@ -7,29 +7,33 @@
     # Defaults are left out: they are templates that only the roles can evaluate.
     options: >-
       {%- set found = {} -%}
-      {%- for role in ['cluster'] + parts | split -%}
-      {%- set specs = lookup('ansible.builtin.file', playbook_dir ~ '/../roles/' ~ role ~ '/meta/argument_specs.yml') | from_yaml -%}
+      {%- for role in ['cluster'] + configure_roles -%}
+      {%- set specs = lookup('ansible.builtin.file', playbook_dir ~ '/../../roles/' ~ role ~ '/meta/argument_specs.yml') | from_yaml -%}
       {%- for name, option in specs.argument_specs.main.options.items() -%}
       {%- set _ = found.update({name: option | dict2items | selectattr('key', 'in', ['type', 'elements', 'choices']) | items2dict}) -%}
       {%- endfor -%}
       {%- endfor -%}
       {{ found }}
-    parts: &parts >-
-      {{ 'postgresql pgbackrest ' ~ ('patroni' if has_patroni else 'replication') if is_member else '' }}
-      {{ 'gateway' if inventory_hostname in groups['resilience_gateways_' ~ resilience_cluster] | default([]) else '' }}
-      {{ 'health' if has_agent or runs_application else '' }}
-      {{ 'application' if runs_application else '' }}
 
 - name: configure_written | Write the configuration of the host's services
   ansible.builtin.include_role:
     name: "fraiseql.resilience.{{ part.0 }}"
     tasks_from: "{{ part.1 }}.yml"
-  loop: "{{ parts | split | product(['preflight', 'configure']) }}"
+  loop: "{{ steps }}"
   loop_control:
     loop_var: part
     label: "{{ part.0 }}: {{ part.1 }}"
   vars:
-    parts: *parts
+    # Roles that need other files of tasks than preflight and configure: for the plan, and for the change.
+    unusual: >-
+      {{ {'responder': ['configure']} if __resilience_planning | default(false)
+         else {'responder': ['configure', 'run', 'check'], 'monitoring': ['preflight', 'receivers', 'configure', 'run']} }}
+    steps: >-
+      {%- set found = [] -%}
+      {%- for role in configure_roles -%}
+      {%- set _ = found.extend([role] | product(unusual[role] | default(['preflight', 'configure']))) -%}
+      {%- endfor -%}
+      {{ found }}
 
 - name: configure_written | Reload services whose configuration changed
   ansible.builtin.meta: flush_handlers
@@ -39,13 +43,13 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.patroni
     tasks_from: shared.yml
-  when: is_member and has_patroni
+  when: "'patroni' in configure_roles"
 
 - name: configure_written | Wait until the application is ready
   ansible.builtin.include_role:
     name: fraiseql.resilience.application
     tasks_from: check.yml
-  when: runs_application and not __resilience_planning | default(false)
+  when: not __resilience_planning | default(false) and 'application' in configure_roles
 
 - name: configure_written | Show outdated files that only the playbook site.yml replaces
   ansible.builtin.debug:

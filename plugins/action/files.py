@@ -91,7 +91,7 @@ def differing(wanted: t.Sequence[Wanted], told: str) -> list[Wanted]:
     lines = told.splitlines()
     stats = {tuple(line.split("\t")) for line in lines}
     hashes = {tuple(line.split("  ", 1)) for line in lines}
-    record = next((written_files.parse(line) for line in lines if line.startswith("{")), {})
+    record = record_in(told)
     return [
         one
         for one in wanted
@@ -99,6 +99,16 @@ def differing(wanted: t.Sequence[Wanted], told: str) -> list[Wanted]:
         or (one.content is not None and (hashlib.sha256(one.content).hexdigest(), one.dest) not in hashes)
         or one.recorded() != record.get(one.dest)
     ]
+
+
+def record_in(told: str) -> dict[str, written_files.Entry]:
+    return next((written_files.parse(line) for line in told.splitlines() if line.startswith("{")), {})
+
+
+def is_revised(wanted: Wanted, told: str) -> bool:
+    """Whether a file that differs gets a new content. Otherwise, it is created or gets back what Ansible last wrote."""
+    written = record_in(told).get(wanted.dest)
+    return wanted.content is not None and exists(wanted, told) and (written is None or written != wanted.recorded())
 
 
 def exists(wanted: Wanted, told: str) -> bool:
@@ -139,7 +149,9 @@ class ActionModule(ActionBase):
         if done.get("failed"):
             return done
         changed = [one.dest for one in new] + done["changed_files"]
-        differs = {"ansible_facts": {"resilience_differs": True}} if changed and self._task.check_mode else {}
+        revised = any(is_revised(one, told) for one in differ if one.dest in changed)
+        facts = {"resilience_differs": True, **({"resilience_revised": True} if revised else {})}
+        differs = {"ansible_facts": facts} if changed and self._task.check_mode else {}
         return {
             **differs,
             "changed": bool(changed),

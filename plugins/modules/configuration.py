@@ -35,7 +35,7 @@ options:
         again. Settings that need a restart are returned in RV(waiting).
       - V(tried) requires the same as V(checked), and also tests what depends on the changed files. That is
         the next login of a standby at its primary, the repositories of pgBackRest, the gateway's way to the primary,
-        and the health agent's answer to HAProxy.
+        the health agent's answer to HAProxy, and that restarted services keep running.
       - V(restarted) restarts PostgreSQL if a setting waits for that, and requires that it then uses all settings in its
         files. If the old files are restored before the next V(checked), PostgreSQL restarts once more.
       - V(shared) changes Patroni's dynamic configuration, which all members share in etcd. Unless the change is
@@ -137,6 +137,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 
 MEMBER = Path(places_rules.OWN, "member.json")
 GATEWAY = Path(places_rules.OWN, "gateway.json")
+REPOSITORY = Path(places_rules.REPOSITORY)
+MONITORING = Path("/etc/prometheus/resilience-web.yml")
+AGENT = Path(places_rules.OWN, "health.json")
 PGBOUNCER = Path("/etc/pgbouncer/pgbouncer.ini")
 POLL_SECONDS = 0.2
 
@@ -150,14 +153,19 @@ def member() -> dict[str, t.Any] | None:
 def arm(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     """:raises InputError: the host has no function whose configuration can change."""
     about, gateway, application = member(), GATEWAY.exists(), given["application"]
-    if about is None and not gateway and not application:
-        raise InputError("this host is neither a member nor a gateway of a cluster", next_playbook="site")
+    if about is None and not gateway and not application and not any(map(Path.exists, (REPOSITORY, MONITORING, AGENT))):
+        raise InputError("this host is not set up for a cluster", next_playbook="site")
     if check_mode:
         return {"changed": True, "changed_files": []}
     pending.await_others(given["token"])
     with alone("configuration", "configuration", wait=pending.RETURN_SECONDS):
         places = places_rules.places(
-            about, gateway=gateway, application=application, application_files=given["application_files"]
+            about,
+            gateway=gateway,
+            repository=REPOSITORY.exists(),
+            monitoring=MONITORING.exists(),
+            application=application,
+            application_files=given["application_files"],
         )
         armed = pending.arm(given["token"], given["deadline"], places, run=run)
         return {"changed": True, "changed_files": pending.changed(armed)}

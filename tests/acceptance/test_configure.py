@@ -182,3 +182,23 @@ def test_the_hosts_undo_the_change_of_a_killed_run(lab: Lab, tmp_path: Path) -> 
     assert eventually(lambda: lab.value(first, "SHOW work_mem") != "7MB", seconds=5)
     assert writes(lab)
     assert re.search("restored the old /etc/postgresql", lab.said(first, "journalctl --unit resilience-configuration"))
+
+
+def test_site_changes_a_running_cluster_with_the_same_steps(lab: Lab, tmp_path: Path) -> None:
+    def site(**variables: t.Any) -> Played:
+        given = {"seconds": RUN_SECONDS, "ha_engine": lab.engine, "cluster": None, "confirm": None}
+        return lab.play("site", tmp_path, "-e", json.dumps(variables), **given)
+
+    before = configurations(lab)
+    played = site(pgbackrest_s3_bucket="nothing")
+    assert played.rc != 0
+    assert "the new configuration is undone" in played.said.lower(), played.said[-3000:]
+    assert configurations(lab) == before
+
+    played = site(postgresql_settings={"work_mem": "6MB"}, pgbackrest_compress_level=2, monitoring_retention_days=401)
+    assert played.rc == 0, played.said[-3000:]
+    assert {lab.value(name, "SHOW work_mem") for name in lab.members} == {"6MB"}
+    reports = [json.loads(path.read_text(encoding="utf-8")) for path in sorted(tmp_path.glob("*/report.json"))]
+    assert [(one["verdict"], one["transactions"]["failed"]) for one in reports] == [("failed", 0), ("passed", 0)]
+    assert configure(lab, tmp_path).rc == 0
+    assert configurations(lab) == before

@@ -35,8 +35,8 @@ TEST = "tests/acceptance/test_bad_changes.py::test_a_bad_change_is_refused_or_un
 #: Hashes of the configuration files on a host, without programs, which belong to the version of the collection, and the
 #: list of all written files, which has them, too.
 FILES = (
-    "find /etc/postgresql /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience -type f"
-    " ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
+    "find /etc/postgresql /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience"
+    " /etc/prometheus /etc/default -type f ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
 )
 #: The settings that PostgreSQL uses. The others change by themselves.
 SETTINGS = """
@@ -107,7 +107,12 @@ def revert_seconds(log: str) -> float | None:
 def state(lab: Lab) -> dict[str, list[str]]:
     """The files and settings of each host."""
     members = {name: [lab.said(name, FILES), lab.value(name, SETTINGS)] for name in lab.members}
-    return members | {name: [lab.said(name, FILES), lab.said(name, POOLER)] for name in lab.group("gateways")}
+    repositories = {name: [lab.said(name, FILES)] for name in lab.group("repositories")}
+    return (
+        members
+        | repositories
+        | {name: [lab.said(name, FILES), lab.said(name, POOLER)] for name in lab.group("gateways")}
+    )
 
 
 def apply(bench: Bench, change: Change) -> Result:

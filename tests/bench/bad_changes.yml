@@ -88,3 +88,8 @@
 # --- undone: the gateway cannot ask for passwords --------------------------------------------------------------------
 - {name: wrong_lookup_password, ends: undone, says: could not look up the passwords,
    set: {resilience_lookup_password: not the password}}
+
+# --- monitoring and the repository host -------------------------------------------------------------------------------
+- {name: watchdog_without_host, ends: refused, says: amtool found an error, set: {monitoring_watchdog_url: "http://[nowhere"}}
+- {name: exporter_on_a_taken_port, ends: undone, says: prometheus-node-exporter.service does not keep running, set: {monitoring_node_port: 5432}}
+- {name: wrong_repository_folder, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_repo1_path: /var/lib/nothing}}

@@ -19,6 +19,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import json
 import os
 import random
 import re
@@ -42,11 +43,13 @@ import health  # noqa: E402
 import points  # noqa: E402
 import renewal  # noqa: E402
 import results  # noqa: E402
-from lab_hosts import Lab  # noqa: E402
+from lab_hosts import Lab, eventually  # noqa: E402
 from rounds import Bench, RoundFailed  # noqa: E402
 from witness import Witness  # noqa: E402
 
 RUN_SECONDS = 900
+#: A host has this file until it has kept or undone a configuration change.
+ARMED = "/var/lib/fraiseql-resilience-configuration/armed.json"
 #: Message of an operation that succeeded but could not be measured, for example on a machine that stood still.
 UNDECIDED = "(verdict unknown)"
 
@@ -58,12 +61,14 @@ class Operation:
     ``keeps``: which acknowledged rows must exist afterwards. ``all``: all of them. ``before``: those from before the
     preparation, because the operation returns to a target. ``since``: those from after the preparation, because it
     causes a loss itself. ``ended``: the message of a second run if the operation is already complete.
+    ``left``: what is wrong after the kill, before the second run.
     """
 
     before: t.Callable[[Bench], list[str]]
     after: t.Callable[[Bench], None]
     keeps: str = "all"
     ended: str = ""
+    left: t.Callable[[Lab], list[str]] | None = None
 
 
 def nothing(_bench: Bench) -> None:
@@ -117,7 +122,26 @@ def describe_next_key(bench: Bench) -> list[str]:
     return []
 
 
+def other_setting(bench: Bench) -> list[str]:
+    """Each second round leads back to the lab's own settings."""
+    usual = bench.lab.value(bench.lab.primary, "SHOW work_mem") == "4MB"
+    return ["-e", json.dumps({"postgresql_settings": {"work_mem": "5MB"} if usual else {}})]
+
+
+def between_configurations(lab: Lab) -> list[str]:
+    """Without a second run, all members must end with the old configuration, or all with the new one."""
+
+    def on_trial() -> list[str]:
+        return [name for name in lab.members if lab.on(name).file(ARMED).exists]
+
+    if not eventually(lambda: not on_trial(), seconds=RUN_SECONDS):
+        return [f"{', '.join(on_trial())} neither kept nor undid the change"]
+    used = {name: lab.value(name, "SHOW work_mem") for name in lab.members}
+    return [f"the members have different settings: {used}"] if len({*used.values()}) > 1 else []
+
+
 OPERATIONS = {
+    "configure": Operation(other_setting, nothing, left=between_configurations),
     "switchover": Operation(no_options, nothing),
     "failover": Operation(lose_primary, replace_lost, ended="is primary and accepts writes: a failover is not needed"),
     "rejoin": Operation(lose_standby, nothing),
@@ -229,11 +253,12 @@ def disturbed(bench: Bench, name: str, kill: Kill) -> Round:
         options = operation.before(bench)
         prepared_at = time.monotonic()
         tasks, seconds, last = killed(bench, name, kill, options)
+        left = operation.left(bench.lab) if operation.left else []
         if kill:
             run_again(bench, name, options)
         operation.after(bench)
         witness.await_acks(50)
-    wrong = health.problems(bench.lab)
+    wrong = left + health.problems(bench.lab)
     if not wrong:
         held = {"all": lambda _at: True, "before": lambda at: at < asked_at, "since": lambda at: at > prepared_at}
         due = [attempt.number for attempt in witness.acked() if held[operation.keeps](attempt.moment)]

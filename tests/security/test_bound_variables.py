@@ -29,7 +29,7 @@ HARMLESS: t.Final = frozenset({
     "resilience_key_members", "resilience_key_members_both", "resilience_key_repositories",
     "resilience_key_repositories_both", "resilience_monitor", "resilience_neighbours", "resilience_operations",
     "resilience_packages", "resilience_probe", "resilience_replicator",
-    "resilience_units",
+    "resilience_revised", "resilience_units",
     "resilience_units_kind",
     # Where evidence goes, and how it is measured.
     "resilience_approval_directory",

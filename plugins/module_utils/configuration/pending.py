@@ -108,7 +108,7 @@ def load() -> Armed | None:
 
 
 def _steps(record: t.Iterable[t.Mapping[str, t.Any]]) -> tuple[Step, ...]:
-    return tuple(Step(tuple(one["argv"]), one["needs"]) for one in record)
+    return tuple(Step(tuple(one["argv"]), one["needs"], one.get("enabled", "")) for one in record)
 
 
 def _save(armed: Armed) -> None:
@@ -184,9 +184,9 @@ def arm(token: str, seconds: float, places: t.Sequence[Place], *, run: Runner) -
     return armed
 
 
-def _allow_start(run: Runner) -> None:
+def _allow_start(run: Runner, unit: str = UNIT) -> None:
     """Reset the unit's start limit. After many failures, systemd would refuse to start it."""
-    run(["systemctl", "reset-failed", UNIT], timeout=STEP_SECONDS, check=False)
+    run(["systemctl", "reset-failed", unit], timeout=STEP_SECONDS, check=False)
 
 
 def _stop(timer: str, run: Runner) -> None:
@@ -334,6 +334,10 @@ def _return_shared(armed: Armed, run: Runner) -> list[str]:
     return []
 
 
+def _is_enabled(unit: str, run: Runner) -> bool:
+    return run(["systemctl", "is-enabled", unit], timeout=10, check=False).rc == 0
+
+
 def _take(wanted: t.Iterable[Step], run: Runner) -> list[str]:
     """Run the steps whose unit runs. A unit that starts later reads the old files anyway. Returns what failed."""
     wanted = list(wanted)
@@ -341,8 +345,10 @@ def _take(wanted: t.Iterable[Step], run: Runner) -> list[str]:
     active = {unit for unit in needed if run(["systemctl", "is-active", unit], timeout=10, check=False).rc == 0}
     problems = []
     for step in wanted:
-        if step.needs and step.needs not in active:
+        if (step.needs and step.needs not in active) or (step.enabled and not _is_enabled(step.enabled, run)):
             continue
+        if step.enabled:
+            _allow_start(run, step.enabled)
         try:
             run(list(step.argv), timeout=STEP_SECONDS)
         except ResilienceError as error:

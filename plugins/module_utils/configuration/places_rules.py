@@ -17,14 +17,20 @@ UNITS = "/etc/systemd/system"
 RETURNS: t.Final = f"{PROGRAMS}/return_configuration"
 #: The hashes of the files that the collection wrote. They return together with the files.
 WRITTEN: t.Final = f"{OWN}/written.json"
+#: Only a repository host has this file.
+REPOSITORY: t.Final = f"{OWN}/repository.json"
 
 
 @dataclass(frozen=True)
 class Step:
-    """A command after which a service uses its changed files. It is left out unless the unit ``needs`` runs."""
+    """A command after which a service uses its changed files.
+
+    It is left out unless the unit ``needs`` runs, and the unit ``enabled`` is enabled.
+    """
 
     argv: tuple[str, ...]
     needs: str = ""
+    enabled: str = ""
 
 
 def _unit(verb: str, unit: str) -> Step:
@@ -59,10 +65,50 @@ class Place:
     steps: tuple[Step, ...] = ()
 
 
+def _read_at_start(unit: str, *paths: str) -> tuple[Place, ...]:
+    """Files that a service reads when it starts. A bad change may have stopped the service, so it always starts."""
+    restart = Step(("systemctl", "--no-block", "restart", unit), enabled=unit)
+    return tuple(Place(path, (READ_UNITS, restart) if path.startswith(UNITS) else (restart,)) for path in paths)
+
+
+def _of_prometheus(package: str, *names: str) -> tuple[Place, ...]:
+    own = (f"/etc/default/{package}", f"{UNITS}/{package}.service.d/resilience.conf")
+    return _read_at_start(f"{package}.service", *own, *(f"/etc/prometheus/{name}" for name in names))
+
+
+OF_PGBACKREST: t.Final = (
+    *_read_at_start(PGBACKREST, f"{UNITS}/{PGBACKREST}"),
+    Place(
+        "/etc/pgbackrest.conf",
+        (Step(("systemctl", "--no-block", "reload-or-restart", PGBACKREST), enabled=PGBACKREST),),
+    ),
+)
+OF_RECEIVER: t.Final = _read_at_start(
+    "resilience-receivewal.service", f"{UNITS}/resilience-receivewal.service", f"{PROGRAMS}/receive_wal.py",
+    REPOSITORY, f"{OWN}/replication*.pgpass",
+)  # fmt: skip
+OF_MONITORING: t.Final = (
+    *_of_prometheus("prometheus-node-exporter", "resilience-web.yml"),
+    *_of_prometheus("prometheus-postgres-exporter", "resilience-web.yml", "resilience-queries.yml"),
+    *_of_prometheus("prometheus-blackbox-exporter", "blackbox.yml"),
+    *_of_prometheus("prometheus-alertmanager", "resilience-web.yml", "resilience-gossip.yml", "alertmanager.yml"),
+    *_of_prometheus(
+        "prometheus", "prometheus.yml", "resilience-alerts.yml", "resilience-objectives.yml", "resilience-*.crt",
+        "resilience-web-people.yml", "resilience-consoles/dashboard.html",
+    ),
+    *_read_at_start(
+        "resilience-responder.service", f"{UNITS}/resilience-responder.service", f"{PROGRAMS}/responder",
+        f"{PROGRAMS}/pages.json", f"{OWN}/responder.json", f"{OWN}/runbooks.json", f"{OWN}/incident_signers",
+    ),
+)  # fmt: skip
+
+
 def places(
     member: t.Mapping[str, t.Any] | None,
     *,
     gateway: bool,
+    repository: bool = False,
+    monitoring: bool = False,
     application: str = "",
     application_files: t.Iterable[str] = (),
 ) -> tuple[Place, ...]:
@@ -70,6 +116,8 @@ def places(
 
     :param member: the member's descriptor; None if the host is not a member.
     :param gateway: whether the host is a gateway.
+    :param repository: whether the host is a repository host.
+    :param monitoring: whether the collection's monitoring runs on the host.
     :param application: the application's unit; empty if the host does not run it.
     :param application_files: the files that the application reads.
     """
@@ -88,13 +136,13 @@ def places(
         config = member["config_dir"]
         names = ("conf.d/resilience.conf", "conf.d/replication.conf", "pg_hba.conf", "pg_ident.conf")
         found += [Place(f"{config}/{name}", (server,)) for name in names]
-        found += [
-            Place(f"{UNITS}/{member['server_unit']}.d/resilience.conf", (READ_UNITS,)),
-            Place(f"{UNITS}/{PGBACKREST}", (READ_UNITS, _unit("restart", PGBACKREST))),
-            Place("/etc/pgbackrest.conf", (_unit("reload", PGBACKREST),)),
-        ]
+        found += [Place(f"{UNITS}/{member['server_unit']}.d/resilience.conf", (READ_UNITS,)), *OF_PGBACKREST]
         if member.get("patroni"):
             found.append(Place(PATRONI, (server,)))
+    if repository:
+        found += [*OF_PGBACKREST, *OF_RECEIVER]
+    if monitoring:
+        found += OF_MONITORING
     if gateway:
         found += [
             Place(f"{UNITS}/haproxy.service.d/*.conf", (READ_UNITS,)),

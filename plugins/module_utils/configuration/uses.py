@@ -14,10 +14,17 @@ import ipaddress
 import json
 import re
 import typing as t
-from pathlib import PurePath
+from pathlib import Path, PurePath
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import PATRONI, PROGRAMS
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import (
+    OF_MONITORING,
+    OF_RECEIVER,
+    PATRONI,
+    PROGRAMS,
+    REPOSITORY,
+    steps,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
@@ -62,6 +69,10 @@ def problems(about: t.Mapping[str, t.Any] | None, changed: Changed, *, timeout: 
             found.append(_archive(about, run))
         if "health.json" in names:
             found.append(_agent(timeout, run))
+    elif "pgbackrest.conf" in names:
+        found.append(_backups(run))
+    restarted = steps(OF_MONITORING if about else (*OF_RECEIVER, *OF_MONITORING), changed)
+    found += [_keeps_running(step.enabled, timeout, run) for step in restarted if step.enabled]
     if names & {"haproxy.cfg", "pgbouncer.ini", "gateway.json", "gateway.pgpass"}:
         found.append(_gateway(min(timeout, GATEWAY_SECONDS), run))
     if "gateway.pgpass" in names:
@@ -107,6 +118,31 @@ def _archive(about: t.Mapping[str, t.Any], run: Runner) -> str:
     done = run(push, timeout=ARCHIVE_SECONDS, user=about["os_user"], check=False)
     if done.rc != MISSING:
         return f"{NO_ARCHIVE}: {_first(done.stderr or done.stdout)}"
+    return ""
+
+
+def _backups(run: Runner) -> str:
+    """Reach the members and every repository from the repository host, as a backup does."""
+    about = json.loads(Path(REPOSITORY).read_text(encoding="utf-8"))
+    argv = ["pgbackrest", f"--stanza={about['stanza']}", f"--io-timeout={ANSWER_SECONDS}", *QUIET, "check"]
+    done = run(argv, timeout=ARCHIVE_SECONDS, user=about["user"], check=False)
+    return f"{NO_ARCHIVE}: {_first(done.stderr or done.stdout)}" if done.rc else ""
+
+
+def _keeps_running(unit: str, timeout: float, run: Runner) -> str:
+    """Watch an enabled service. systemd reports a successful start also if the program ends a moment later."""
+    seen: list[str] = []
+
+    def steady() -> bool | None:
+        shown = run(["systemctl", "show", "--property=MainPID,UnitFileState", unit], timeout=LOGIN_SECONDS).stdout
+        seen.append(shown)
+        runs = "MainPID=0" not in shown.split() and seen.count(shown) >= SAME_ANSWERS
+        return True if runs or "UnitFileState=enabled" not in shown.split() else None
+
+    try:
+        poll(steady, timeout=timeout, interval=POLL_SECONDS, what=f"{unit} keeps running")
+    except UnknownError:
+        return f"{unit} does not keep running (its log: journalctl --unit {unit})"
     return ""
 
 

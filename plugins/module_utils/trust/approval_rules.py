@@ -37,7 +37,7 @@ BOUND = frozenset({
     "resilience_postgresql_cluster_name", "resilience_postgresql_port", "resilience_protection",
     "resilience_rejoin_keep", "resilience_repository_backup_age_days", "resilience_repository_before",
     "resilience_repository_hide_newer", "resilience_repository_reader", "resilience_retire_generation",
-    "resilience_s3_address", "resilience_scenario", "resilience_slot", "resilience_stanza",
+    "resilience_s3_address", "resilience_scenario", "resilience_site_trial", "resilience_slot", "resilience_stanza",
 })  # fmt: skip
 BOUND_BEGIN = ("resilience_restore_", "resilience_drill_")
 #: Variables that name the groups of members, observers, repositories …

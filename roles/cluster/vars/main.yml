@@ -226,3 +226,13 @@ __resilience_ports:
     {%- endif -%}
     {%- endif -%}
     {{ found }}
+# A change of these values needs more than new files, such as packages or PostgreSQL roles. So a host cannot undo it.
+__resilience_layout:
+  hosts: "{{ groups[resilience_cluster] | difference(__resilience_members) | sort }}"
+  gateways: "{{ groups[resilience_gateways_group] | default([]) | intersect(groups[resilience_cluster]) | sort }}"
+  repository 2: "{{ hostvars[__resilience_members | min].pgbackrest_s3_endpoint | default('') | length > 0 }}"
+  pgbackrest_receiver_enabled: "{{ hostvars[__resilience_members | min].pgbackrest_receiver_enabled | default(false) | bool }}"
+  postgresql_application_roles: "{{ hostvars[__resilience_members | min].postgresql_application_roles | default([]) | map(attribute='name') | sort }}"
+  resilience_ha_engine: "{{ resilience_ha_engine }}"
+  resilience_password_generation: "{{ resilience_password_generation | int }}"
+__resilience_layout_file: "{{ __resilience_root }}/etc/fraiseql-resilience/layout.json"

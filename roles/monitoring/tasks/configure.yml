@@ -1,6 +1,13 @@
 ---
-- name: configure | Write the configuration of the monitoring programs
-  fraiseql.resilience.files:
-    files: "{{ __monitoring_placed }}"
-  register: __monitoring_written
-  no_log: "{{ resilience_secure_logging | bool }}"
+- name: configure | Check and write the configuration of the monitoring programs
+  block:
+    - name: configure | Write the configuration of the monitoring programs
+      fraiseql.resilience.files:
+        files: "{{ __monitoring_placed }}"
+      register: __monitoring_written
+      no_log: "{{ resilience_secure_logging | bool }}"
+  rescue:
+    # no_log also hides the reason.
+    - name: configure | Report why the configuration was not written
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.msg | regex_replace('://[^ ]+', '://(hidden)') }}"

@@ -50,7 +50,7 @@ __monitoring_placed: >-
   {%- set _ = placed.append({'dest': file.dest | dirname, 'directory': true, 'mode': '0755'}) -%}
   {%- endfor -%}
   {%- for file in __monitoring_files -%}
-  {%- set _ = placed.append({'dest': file.dest, 'content': file.text, 'mode': file.mode | default('0644'),
+  {%- set _ = placed.append({'dest': file.dest, 'content': file.text, 'mode': file.mode | default('0644'), 'validate': file.validate | default(none),
         'group': 'root' if ansible_check_mode and __resilience_apt | default({}) is changed else 'prometheus'}) -%}
   {%- endfor -%}
   {{ placed }}
@@ -101,12 +101,15 @@ __monitoring_files_of_observers:
     unit: prometheus
     text: "{{ lookup('ansible.builtin.file', resilience_tls_ca) ~ '\n' ~ __monitoring_people_ca }}"
   - dest: /etc/prometheus/resilience-alerts.yml
+    validate: /usr/bin/promtool check rules %s
     unit: prometheus
     text: "{{ __monitoring_alerts }}\n"
   - dest: /etc/prometheus/resilience-objectives.yml
+    validate: /usr/bin/promtool check rules %s
     unit: prometheus
     text: "{{ {'groups': [{'name': 'objectives', 'interval': '15s', 'rules': __monitoring_objectives}]} | to_nice_yaml }}"
   - dest: /etc/prometheus/prometheus.yml
+    validate: /usr/bin/promtool check config --syntax-only %s
     unit: prometheus
     text: "{{ __monitoring_prometheus | to_nice_yaml(sort_keys=false) }}"
   - dest: /etc/prometheus/resilience-consoles/dashboard.html
@@ -118,6 +121,7 @@ __monitoring_files_of_observers:
       # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
       ARGS='{{ __monitoring_args_prometheus | join(' ') }}'
   - dest: /etc/prometheus/alertmanager.yml
+    validate: /usr/bin/amtool check-config %s
     unit: prometheus-alertmanager
     mode: "0640"
     text: "{{ __monitoring_responding | to_nice_yaml(sort_keys=false) }}"

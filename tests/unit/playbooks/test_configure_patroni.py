@@ -34,20 +34,19 @@ def without_roles(task: dict[str, t.Any]) -> dict[str, t.Any]:
 def test_the_engine_decides_which_role_configures_replication(tmp_path: Path, engine: str, last: list[str]) -> None:
     tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure_written.yml").read_text(encoding="utf-8"))
     (tmp_path / "tasks.yml").write_text(yaml.safe_dump([without_roles(task) for task in tasks[1:]], width=1000))
-    [play] = [
-        one for one in yaml.safe_load((PLAYBOOKS / "configure.yml").read_text(encoding="utf-8"))
-        if one["name"] == "Check the new configuration of all hosts"
-    ]  # fmt: skip
-    play |= {"hosts": "pg-1", "gather_facts": False, "tasks": [{"ansible.builtin.include_tasks": "tasks.yml"}]}
-    # The role of the health agent follows on members, too.
-    play["vars"]["has_agent"] = False
+    roles = yaml.safe_load((PLAYBOOKS / "tasks/configure_roles.yml").read_text(encoding="utf-8"))[1:]
+    play = {
+        "hosts": "pg-1", "gather_facts": False, "vars": {"configure_absent": {"stdout_lines": ["health"]}},
+        "tasks": [*roles, {"ansible.builtin.include_tasks": "tasks.yml"}],
+    }  # fmt: skip
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play], width=1000))
     known = {**KNOWN, "resilience_ha_engine": engine}
-    groups = {f"resilience_{name}_orders": {"hosts": {"pg-1": {}}} for name in ("members", "observer")}
+    groups = {"members": {"hosts": {"pg-1": {}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": groups}}))
     ended = played(tmp_path, "play.yml")
     assert ended.returncode == 0, ended.stdout + ended.stderr
     assert re.findall(r"\(fraiseql\.resilience\.(\S+)\.yml\)", ended.stdout)[4:] == last, ended.stdout
+    assert "not set up on pg-1: health." in ended.stdout
 
 
 def test_another_member_restores_the_settings_if_the_one_that_changed_them_is_lost(tmp_path: Path) -> None:
@@ -61,7 +60,7 @@ def test_another_member_restores_the_settings_if_the_one_that_changed_them_is_lo
         "pg-3": {},
     }
     hosts = {name: {"__patroni_shared_change": change} if change else {} for name, change in changes.items()}
-    known = {**KNOWN, "has_patroni": True, "refused": ["pg-1 does not answer"], "lost": ["pg-1"]}
+    known = {**KNOWN, "configure_roles": ["patroni"], "refused": ["pg-1 does not answer"], "lost": ["pg-1"]}
     members = {"resilience_members_orders": {"hosts": hosts}, "others": {"hosts": {"gate": {}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": members}}))
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "all:!pg-1", "gather_facts": False, "tasks": [task]}]))

@@ -34,15 +34,16 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     (folder / "tasks/configure_reported.yml").write_text(reported.replace(": prometheus\n", f": {folder.owner()}\n"))
     for name, task in (("configure_written", WRITTEN), ("configure_host", CHANGED)):
         (folder / "tasks" / f"{name}.yml").write_text(yaml.safe_dump([task]))
-    plays = yaml.safe_load((PLAYBOOKS / "configure.yml").read_text(encoding="utf-8"))
+    trial = (PLAYBOOKS / "plays/configuration_trial.yml").read_text(encoding="utf-8")
+    plays = yaml.safe_load(trial.replace("../tasks/", "tasks/"))
     names = ("Check the new configuration of all hosts", "Change the configuration of one host after the other")
     chosen = [play for play in plays if play["name"] in names]
     # Without the tasks that need a PostgreSQL member or its health agent.
-    others = ("configure_drift", "configure_restarts")
+    others = ("configure_drift", "configure_restarts", "configure_roles")
     chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if not any(name in str(task) for name in others)]
     (folder / "plays.yml").write_text(yaml.safe_dump(chosen, width=1000))
     local = {
-        "ansible_connection": "local", "ansible_python_interpreter": sys.executable,
+        "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "configure_missing": [],
         "owner": folder.owner(), "resilience_monitoring": True, "backup_metrics_directory": str(folder),
     }  # fmt: skip
     hosts = {name: {"wanted": text} for name, text in wanted.items()}
@@ -51,7 +52,7 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
         (folder / name).chmod(0o644)
     groups = {"resilience_configured_lab": {"hosts": hosts}, "resilience_observer_lab": {"hosts": hosts}}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "children": groups}}))
-    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab", *options)
+    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab", *options)
     assert {(folder / name).read_text() for name in wanted} == {"good"}
     return {path.stem for path in folder.glob("*.changed")}, ended.stdout + ended.stderr
 

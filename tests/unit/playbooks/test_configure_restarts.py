@@ -27,9 +27,10 @@ def changed(folder: Path, written: t.Sequence[str], **planned: t.Any) -> tuple[l
     (folder / "tasks").mkdir()
     tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure_restarts.yml").read_text(encoding="utf-8"))
     tasks[0]["block"][0] = PLANNED
-    for name, content in (("restarts", tasks), ("planned", [DIFFERS]), ("host", [CHANGED])):
+    for name, content in (("restarts", tasks), ("planned", [DIFFERS]), ("host", [CHANGED]), ("roles", [])):
         (folder / f"tasks/configure_{name}.yml").write_text(yaml.safe_dump(content, width=1000))
-    plays = yaml.safe_load((PLAYBOOKS / "configure.yml").read_text(encoding="utf-8"))
+    trial = (PLAYBOOKS / "plays/configuration_trial.yml").read_text(encoding="utf-8")
+    plays = yaml.safe_load(trial.replace("../tasks/", "tasks/"))
     names = ("Check the new configuration of all hosts", "Change the configuration of one host after the other")
     chosen = [play for play in plays if play["name"] in names]
     chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if "drift" not in str(task)]
@@ -38,11 +39,11 @@ def changed(folder: Path, written: t.Sequence[str], **planned: t.Any) -> tuple[l
     plan = {"now": [], "falling": [], "switches": False, "steps": [], "primary": "a1", **planned}
     known = {
         "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "written": list(written),
-        "planned": plan,
+        "planned": plan, "configure_roles": ["postgresql"],
     }  # fmt: skip
     groups = {f"resilience_{name}_lab": hosts for name in ("configured", "members", "observer")}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": groups}}, sort_keys=False))
-    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab")
+    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab")
     assert ended.returncode == 0, ended.stdout + ended.stderr
     log = folder / "changed"
     return log.read_text().splitlines() if log.exists() else [], " ".join(ended.stdout.split())

@@ -22,7 +22,7 @@ import pytest
 import yaml
 from warm_ansible import ansible_playbook
 
-from ansible_collections.fraiseql.resilience.plugins.action.files import Wanted, differing, look
+from ansible_collections.fraiseql.resilience.plugins.action.files import Wanted, differing, is_revised, look
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 
@@ -50,6 +50,14 @@ TOLD = "\n".join(
         json.dumps({"/etc/a b": FILE.recorded()}),
     ]
 )
+
+
+def test_only_a_new_content_of_an_existing_file_is_a_revision() -> None:
+    assert is_revised(Wanted("/etc/a b", "root", "root", "0644", b"new"), TOLD)
+    assert not is_revised(Wanted("/etc/new", "root", "root", "0644", b"new"), TOLD)
+    changed_by_hand = TOLD.replace(f"{hashlib.sha256(b'text').hexdigest()}  ", "0  ")
+    assert differing([FILE], changed_by_hand) == [FILE]
+    assert not is_revised(FILE, changed_by_hand)
 
 
 def test_a_correct_file_does_not_differ() -> None:

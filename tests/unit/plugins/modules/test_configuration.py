@@ -152,7 +152,7 @@ def test_check_mode_changes_nothing(host: Host) -> None:
 
 def test_a_host_without_a_role_in_the_cluster_is_refused(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(configuration, "MEMBER", configuration.GATEWAY)
-    with pytest.raises(InputError, match="neither a member nor a gateway"):
+    with pytest.raises(InputError, match="not set up for a cluster"):
         act("armed")
 
 

@@ -89,3 +89,15 @@ def test_a_pattern_matches_one_directory_only() -> None:
 
 def test_a_member_has_no_copies_of_a_gateways_files() -> None:
     assert not any(re.search("haproxy|pgbouncer", place.path) for place in rules.places(MEMBER, gateway=False))
+
+
+def test_each_file_of_the_monitoring_returns_with_a_restart_of_its_program() -> None:
+    variables = yaml.safe_load((ROLES / "monitoring/vars/main.yml").read_text(encoding="utf-8").replace("!unsafe", ""))
+    files = [
+        one
+        for part in ("hosts", "postgres", "observers", "partners")
+        for one in variables[f"__monitoring_files_of_{part}"]
+    ]
+    places = rules.places(None, gateway=False, monitoring=True)
+    for file in files:
+        assert f"{file['unit']}.service" in [step.enabled for step in rules.steps(places, [file["dest"]])], file["dest"]

@@ -127,3 +127,14 @@ def test_the_health_agent_must_steadily_report_the_role(statuses: list[int], wor
         server.shutdown()
         server.server_close()
     assert (found == []) is works
+
+
+@pytest.mark.parametrize(("pid", "state", "good"), [(7, "enabled", True), (0, "enabled", False), (0, "", True)])
+def test_a_restarted_service_must_keep_running(
+    monkeypatch: pytest.MonkeyPatch, pid: int, state: str, good: bool
+) -> None:
+    monkeypatch.setattr(uses, "SAME_ANSWERS", 1)
+    found = problems(Host(alertmanager=f"MainPID={pid}\nUnitFileState={state}"), "/etc/prometheus/alertmanager.yml")
+    assert [one.partition(" (")[0] for one in found] == (
+        [] if good else ["prometheus-alertmanager.service does not keep running"]
+    )

@@ -1,0 +1,7 @@
+---
+minor_changes:
+  - site - a running cluster gets a new configuration with the steps of ``configure``, so the hosts undo a bad change.
+  - configure - also change monitoring, and pgBackRest on the repository host.
+  - configure - the deadline of the automatic undo follows from how long the checks take.
+bugfixes:
+  - "``make setup`` works with Debian 12's own Python."
