@@ -217,7 +217,7 @@
           not_tested:
             - "Whether a real phone rings: the drill reads the messages from the push server"
             - "Lost rows: the evidence of the failover says whether rows were lost"
-          details: {incident: "{{ seen.responded.incident }}", review: "{{ incident.review | dirname | basename }}"}
+          details: {incident_id: "{{ seen.responded.incident }}", review: "{{ incident.review | dirname | basename }}"}
       # The observer records which approvals are spent.
       delegate_to: "{{ observer }}"
       register: sealed
