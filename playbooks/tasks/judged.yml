@@ -1,7 +1,8 @@
 ---
 # Included on the observer as the last tasks of every operation. Collects and judges the clients' results, and signs and seals the
 # evidence.
-# Needs: outage_expected, failures_allowed, required_phases, not_tested. May have: cut, more_checks, resilience_accept_loss.
+# Needs: outage_expected, failures_allowed, required_phases, not_tested. May have: cut, more_checks, outage_watched,
+# resilience_accept_loss.
 - name: judged | Read the cluster's recovery objectives
   ansible.builtin.include_role:
     name: fraiseql.resilience.cluster
@@ -54,6 +55,7 @@
     account: "{{ account }}"
     marks: "{{ kept.marks }}"
     objectives: "{{ resilience_objectives }}"
+    outage_watched: "{{ outage_watched | default(true) }}"
     outage_expected: "{{ outage_expected }}"
     failures_allowed: "{{ failures_allowed }}"
     required: "{{ required_phases }}"

@@ -17,5 +17,6 @@
 - name: service_proven | Check that no row of the probe clients is lost, and sign the evidence
   ansible.builtin.include_tasks: judged.yml
   vars:
+    outage_watched: false
     outage_expected: false
     failures_allowed: false

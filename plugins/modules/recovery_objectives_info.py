@@ -41,6 +41,12 @@ options:
         C(availability_window_days) and C(retention_days).
     type: dict
     default: {}
+  outage_watched:
+    description:
+      - Whether the probe ran before and during the recovery.
+      - With V(false), the result has no RTO and no RPO, and nothing is compared with O(objectives).
+    type: bool
+    default: true
   outage_expected:
     description:
       - Whether clients must have had an outage.
@@ -171,6 +177,7 @@ def argument_spec() -> dict[str, t.Any]:
         "account": {"type": "dict", "required": True},
         "marks": {"type": "raw"},
         "objectives": {"type": "dict", "default": {}},
+        "outage_watched": {"type": "bool", "default": True},
         "outage_expected": {"type": "bool", "default": True},
         "failures_allowed": {"type": "bool", "default": True},
         "required": {"type": "list", "elements": "str", "default": []},
@@ -194,6 +201,7 @@ def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
     request = recovery_rules.Request(
         marks=params["marks"],
         objectives=params["objectives"],
+        outage_watched=params["outage_watched"],
         outage_expected=params["outage_expected"],
         failures_allowed=params["failures_allowed"],
         required=tuple(params["required"]),

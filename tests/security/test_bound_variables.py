@@ -142,7 +142,7 @@ def test_all_operations_with_an_approval_are_found() -> None:
 
 def test_each_approved_operation_spends_its_approval() -> None:
     """Otherwise, the same approval would be valid for the next run, too."""
-    seal = re.compile(r"state: sealed|tasks/(?:(?:restore_)?judged|service_proven)[.]yml")
+    seal = re.compile(r"state: sealed|configuration_trial|tasks/(?:(?:restore_)?judged|service_proven)[.]yml")
     alone = {operation: path.read_text(encoding="utf-8") for operation, path in operations() if operation != "drill"}
     unsealed = [operation for operation, text in alone.items() if not seal.search(text)]
     assert unsealed == []

@@ -29,6 +29,8 @@ class Request(t.NamedTuple):
     required: tuple[str, ...] = ()
     accepted_loss: str | None = None
     more_checks: tuple[dict[str, str], ...] = ()
+    #: False if the probe started after the recovery. Its figures then say nothing about the RTO and the RPO.
+    outage_watched: bool = True
 
 
 def judge(account: t.Mapping[str, t.Any], request: Request) -> dict[str, t.Any]:
@@ -54,13 +56,13 @@ def judge(account: t.Mapping[str, t.Any], request: Request) -> dict[str, t.Any]:
         *(_weighed(check_of(one), request, measured, probe.get("blind_seconds")) for one in account["checks"]),
         *chain_rules.checks(built, outage_expected=request.outage_expected, required=request.required),
         *([] if request.failures_allowed else [_unharmed(probe)]),
-        *objectives_rules.judge(request.objectives, measured),
+        *(objectives_rules.judge(request.objectives, measured) if request.outage_watched else []),
         *(check_of(one) for one in request.more_checks),
     ]
     return {
         "verdict": worst(found).value,
-        "rto_seconds": measured.rto_seconds,
-        "rpo": rpo,
+        "rto_seconds": measured.rto_seconds if request.outage_watched else None,
+        "rpo": rpo if request.outage_watched else dict.fromkeys(rpo),
         "probe_interval_seconds": interval,
         "chain": built.seconds,
         "chain_origin": built.origin,
@@ -95,7 +97,7 @@ def _weighed(check: Check, request: Request, measured: objectives_rules.Measured
 
 def _taken_on(check: Check, request: Request) -> Check:
     """A loss that was accepted beforehand passes this check: the RPO check judges its size."""
-    if not request.accepted_loss or request.objectives.get("rpo_seconds") is None:
+    if not (request.accepted_loss and request.outage_watched) or request.objectives.get("rpo_seconds") is None:
         return check
     return Check(LOSS, Verdict.PASSED, f"{check.reason}, which was accepted beforehand ({request.accepted_loss})")
 
