@@ -8,6 +8,8 @@
   ansible.builtin.import_playbook: begin.yml
   vars:
     drill_engines: [manual]
+    # The runbook's failover is a run of its own, which stops the usual probe.
+    probe_name: &probe incident
 
 # An alert would join an open incident with the same cause, and an acknowledged alert notifies no one.
 - name: Close the incidents of earlier faults, and end their acknowledgements
@@ -73,6 +75,8 @@
 
 - name: Kill the primary's postmaster
   ansible.builtin.import_playbook: ../runbooks/primary_crash/inject.yml
+  vars:
+    probe_name: *probe
 
 - name: Wait until the alert escalates, and acknowledge it as the second person
   hosts: localhost
@@ -196,7 +200,7 @@
     resilience_requester: *leader
     resilience_incident_note: The runbook primary_crash has repaired the cluster
 
-- name: Judge the drill
+- name: Judge the review of the incident
   hosts: localhost
   gather_facts: false
   vars: *drilled
@@ -207,20 +211,9 @@
         url: "{{ third.url }}/{{ since }}"
       register: third_phone
 
-    - name: Sign the evidence of the drill
-      fraiseql.resilience.evidence:
-        state: sealed
-        report:
-          checks: "{{ done | fraiseql.resilience.incident_drill_checks(review) }}"
-          rto_seconds: "{{ review.seconds.mitigated }}"
-          probe_interval_seconds: 1.0
-          not_tested:
-            - "Whether a real phone rings: the drill reads the messages from the push server"
-            - "Lost rows: the evidence of the failover says whether rows were lost"
-          details: {incident_id: "{{ seen.responded.incident }}", review: "{{ incident.review | dirname | basename }}"}
-      # The observer records which approvals are spent.
-      delegate_to: "{{ observer }}"
-      register: sealed
+    - name: Compare the review with what the drill did
+      ansible.builtin.set_fact:
+        incident_checks: "{{ done | fraiseql.resilience.incident_drill_checks(review) }}"
       vars:
         review: "{{ (lookup('ansible.builtin.file', incident.review | dirname ~ '/report.json') | from_json).details.incident }}"
         done:
@@ -240,18 +233,7 @@
           tapped_before: "{{ tapped_before | float }}"
           repaired_before: "{{ repaired_before | float }}"
 
-    - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
-
-    - name: Check that the drill passed all checks
-      fraiseql.resilience.require:
-        that: sealed.verdict == 'passed'
-        message: >-
-          The drill has ended, but did not pass all checks (verdict {{ sealed.verdict }}): {{ sealed.report.checks |
-          rejectattr('verdict', '==', 'passed') | map(attribute='reason') | join('; ') }}. Evidence: {{ sealed.path }}
-        changed: true
-
-- name: Let the next NoPrimary alert notify people again
+- name: Judge the drill
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   tasks:
@@ -259,3 +241,14 @@
       ansible.builtin.include_tasks: ../tasks/drill_acknowledgements_ended.yml
       vars:
         alert: NoPrimary
+
+    - name: Check that no row is lost, and sign the evidence of the drill
+      ansible.builtin.include_tasks: ../tasks/judged.yml
+      vars:
+        probe_name: *probe
+        outage_expected: true
+        failures_allowed: true
+        required_phases: []
+        more_checks: "{{ hostvars.localhost.incident_checks }}"
+        not_tested:
+          - "Whether a real phone rings: the drill reads the messages from the push server"

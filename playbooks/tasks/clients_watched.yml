@@ -1,5 +1,5 @@
 ---
-# Included on the observer. Starts probe clients that write through the gateway, and measures the outage that they see. May have:
+# Included on the observer. Starts probe clients that write through the gateway, and measures the outage that they see. May have: probe_name;
 # patience_seconds, after which a client gives up an attempt; longest_seconds, after which the clients stop by themselves.
 #
 # A client that waits has not failed. The gateway refuses it after gateway_query_wait_seconds, and the ledger then says so; a probe
@@ -11,10 +11,12 @@
 
 - name: clients_watched | Stop probe clients of an earlier run
   fraiseql.resilience.recovery_probe:
+    name: "{{ probe_name | default(omit) }}"
     state: stopped
 
 - name: clients_watched | Start probe clients that write through the gateway
   fraiseql.resilience.recovery_probe:
+    name: "{{ probe_name | default(omit) }}"
     state: started
     interval_seconds: "{{ resilience_probe_interval_seconds | default(omit) }}"
     clients: "{{ resilience_probe_clients | default(omit) }}"

@@ -2,7 +2,7 @@
 # Included on the observer as the last tasks of every operation. Collects and judges the clients' results, and signs and seals the
 # evidence.
 # Needs: outage_expected, failures_allowed, required_phases, not_tested. May have: cut, more_checks, outage_watched,
-# resilience_accept_loss.
+# probe_name, resilience_accept_loss.
 - name: judged | Read the cluster's recovery objectives
   ansible.builtin.include_role:
     name: fraiseql.resilience.cluster
@@ -12,6 +12,7 @@
 
 - name: judged | Wait until every probe client writes
   fraiseql.resilience.recovery_probe:
+    name: "{{ probe_name | default(omit) }}"
     state: recovered_awaited
     since_ns: "{{ resilience_probe.clock.monotonic_ns }}"
     timeout: 180
@@ -22,6 +23,7 @@
 
 - name: judged | Check that no acknowledged row is missing in the cluster
   fraiseql.resilience.recovery_probe:
+    name: "{{ probe_name | default(omit) }}"
     state: collected
     cut: "{{ cut | default(omit, true) }}"
   register: account

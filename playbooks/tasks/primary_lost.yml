@@ -45,6 +45,7 @@
 
 - name: primary_lost | Wait until the observer detects the outage
   fraiseql.resilience.recovery_probe:
+    name: "{{ probe_name | default(omit) }}"
     state: outage_awaited
     since_ns: "{{ resilience_probe.clock.monotonic_ns }}"
     timeout: 60

@@ -48,7 +48,7 @@ def judge(account: t.Mapping[str, t.Any], request: Request) -> dict[str, t.Any]:
     least = max(OUTAGE_SECONDS, OUTAGE_INTERVALS * (interval or 0.0))
     gaps = [chain_rules.Gap.of(gap) for gap in probe["gaps"]]
     marks = chain_rules.read_marks(request.marks)
-    built = chain_rules.build(gaps, marks, at_least_seconds=least)
+    built = chain_rules.build(gaps if request.outage_watched else [], marks, at_least_seconds=least)
     rpo = probe.get("rpo") or {"transactions": None, "seconds": None, "wal_bytes": None}
     rto = _rto(built, gaps, marks, request.outage_expected)
     measured = objectives_rules.Measured(rto, rpo["seconds"], rpo["transactions"], interval)

@@ -207,9 +207,10 @@ def test_a_probe_that_stood_still_makes_only_affected_figures_unknown(
 
 
 def test_a_probe_that_started_after_the_recovery_proves_no_rto_and_no_rpo() -> None:
-    lines = ledger_lines(gap=0.1, failed=False)
+    lines = ledger_lines(gap=2.0, failed=False)
     late = {"outage_expected": False, "outage_watched": False, "accepted_loss": "the region is lost"}
     found = judged(account(lines), **late)
     assert (found["verdict"], found["rto_seconds"], found["rpo"]["transactions"]) == ("passed", None, None)
+    assert found["chain"]["t7"] is None
     assert not {"rto", "rpo_seconds", "availability"} & {check["name"] for check in found["checks"]}
     assert judged(account(lines, missing=[40]), **late)["verdict"] == "failed"
