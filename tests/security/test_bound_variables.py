@@ -29,9 +29,10 @@ HARMLESS: t.Final = frozenset({
     "resilience_key_members", "resilience_key_members_both", "resilience_key_repositories",
     "resilience_key_repositories_both", "resilience_monitor", "resilience_neighbours", "resilience_operations",
     "resilience_packages", "resilience_probe", "resilience_replicator",
-    "resilience_units",
+    "resilience_revised", "resilience_units",
     "resilience_units_kind",
     # Where evidence goes, and how it is measured.
+    "resilience_approval_directory",
     "resilience_approval", "resilience_approval_mode", "resilience_backup_repo", "resilience_backup_type",
     "resilience_evidence_copies_directory", "resilience_evidence_copies_timeout",
     "resilience_evidence_allowed_signers", "resilience_evidence_directory", "resilience_monitoring",
@@ -141,7 +142,7 @@ def test_all_operations_with_an_approval_are_found() -> None:
 
 def test_each_approved_operation_spends_its_approval() -> None:
     """Otherwise, the same approval would be valid for the next run, too."""
-    seal = re.compile(r"state: sealed|tasks/(?:(?:restore_)?judged|service_proven)[.]yml")
+    seal = re.compile(r"state: sealed|configuration_trial|tasks/(?:(?:restore_)?judged|service_proven)[.]yml")
     alone = {operation: path.read_text(encoding="utf-8") for operation, path in operations() if operation != "drill"}
     unsealed = [operation for operation, text in alone.items() if not seal.search(text)]
     assert unsealed == []
