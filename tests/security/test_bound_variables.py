@@ -43,7 +43,7 @@ HARMLESS: t.Final = frozenset({
     "resilience_configuration", "resilience_configuration_checked_timestamp_seconds",
     "resilience_configuration_differs", "resilience_configure_report",
     # Who is called about an alert.
-    "resilience_alert", "resilience_severities",
+    "resilience_alert", "resilience_severities", "resilience_contacted", "resilience_exercise_seconds",
     # What people write into an incident. The drill incident writes one.
     "resilience_incident", "resilience_incident_action", "resilience_incident_action_due",
     "resilience_incident_action_owner", "resilience_incident_another", "resilience_incident_anyway",
@@ -54,7 +54,7 @@ HARMLESS: t.Final = frozenset({
     "resilience_incident_note", "resilience_incident_progress", "resilience_incident_public_names",
     "resilience_incident_reached", "resilience_incident_result", "resilience_incident_state",
     "resilience_incident_summary", "resilience_incident_technical", "resilience_requester", "resilience_severity",
-    "resilience_severity_reason",
+    "resilience_severity_reason", "resilience_incident_decided", "resilience_incident_reported",
     # The runbooks that observers recognise.
     "resilience_runbook_directory",
     # The plan that an approval in AWX covers. If it has changed, the operation ends.
