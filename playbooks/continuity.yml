@@ -10,7 +10,7 @@
   gather_facts: false
   tasks:
     - name: Check the continuity plan and write its page
-      ansible.builtin.import_tasks: tasks/plan_checked.yml
+      ansible.builtin.import_tasks: tasks/continuity/plan_checked.yml
       vars:
         plan_state: checked
 

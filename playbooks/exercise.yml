@@ -23,4 +23,4 @@
         next_step: correct resilience_exercise
 
     - name: Run the tasks of the exercise
-      ansible.builtin.include_tasks: "tasks/exercise_{{ exercise }}.yml"
+      ansible.builtin.include_tasks: "tasks/continuity/exercise_{{ exercise }}.yml"

@@ -15,7 +15,7 @@
   register: sealed
 
 - name: exercise_signed | Copy the evidence to the repository host
-  ansible.builtin.import_tasks: evidence_copies.yml
+  ansible.builtin.import_tasks: ../evidence_copies.yml
 
 - name: exercise_signed | Show the result of the exercise
   ansible.builtin.debug:

@@ -19,10 +19,10 @@
   register: confirmed
 
 - name: plan_checked | Group the cluster's hosts by function
-  ansible.builtin.import_tasks: grouped.yml
+  ansible.builtin.import_tasks: ../grouped.yml
 
 - name: plan_checked | Read the evidence from the hosts that keep copies
-  ansible.builtin.import_tasks: evidence_copies.yml
+  ansible.builtin.import_tasks: ../evidence_copies.yml
   vars:
     copies_state: read
     copies_operations: ["*"]
