@@ -26,7 +26,7 @@ def prometheus(lab: Lab, path: str) -> t.Any:
     # Prometheus may have just started.
     retry = "--retry 30 --retry-delay 1 --retry-connrefused"
     said = lab.said(
-        "observer", f"curl -sS --max-time 10 {retry} {certificate} %s", f"https://observer:9090/api/v1/{path}"
+        "observer", f"curl -fsS --max-time 10 {retry} {certificate} %s", f"https://observer:9090/api/v1/{path}"
     )
     return json.loads(said)["data"]
 
