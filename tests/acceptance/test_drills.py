@@ -26,3 +26,7 @@ def test_a_region_that_was_20_segments_ahead_returns_and_all_rows_are_kept(bench
 
 def test_each_check_finds_its_fault(bench: Bench) -> None:
     bench.play("controls")
+
+
+def test_an_incident_escalates_and_its_review_tells_what_was_done(bench: Bench) -> None:
+    bench.play("drill", scenario="incident")
