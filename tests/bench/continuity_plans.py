@@ -16,7 +16,7 @@ import yaml
 from continuity_site import DATA, PLANS, Site
 from rounds import TOP, Bench, RoundFailed, Samples
 
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.catalogue import loaded
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.catalogue import folders, loaded
 
 LEAST = 25
 
@@ -53,7 +53,10 @@ def total(_bench: Bench) -> Samples:
 def seconds(bench: Bench) -> Samples:
     """Check the example against the lab's evidence. Only the time counts: the example is not the lab's plan."""
     plan, result = bench.folder / "continuity.yml", bench.folder / "continuity-lab.json"
-    plan.write_text(yaml.safe_dump({**loaded(PLANS["example"].read_text(encoding="utf-8")), "cluster": "lab"}))
+    failures = {name: {"why": "Each drill of the lab is judged."} for name in folders()}
+    plan.write_text(
+        yaml.safe_dump({**loaded(PLANS["example"].read_text(encoding="utf-8")), "cluster": "lab", "failures": failures})
+    )
     result.unlink(missing_ok=True)
     given = {
         "resilience_continuity_file": str(plan),

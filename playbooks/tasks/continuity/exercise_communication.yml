@@ -1,11 +1,11 @@
 ---
-- name: exercise_communication | Read the contacts of the continuity plan
+- name: continuity | exercise_communication | Read the contacts of the continuity plan
   fraiseql.resilience.continuity:
     state: read
     cluster: "{{ resilience_cluster }}"
   register: plan
 
-- name: exercise_communication | Check the answers by hand before a message is sent
+- name: continuity | exercise_communication | Check the answers by hand before a message is sent
   fraiseql.resilience.exercise: &judged
     kind: communication
     cluster: "{{ resilience_cluster }}"
@@ -13,11 +13,11 @@
     by_hand: "{{ resilience_exercise_answers | default({}) }}"
     answers: "{{ resilience_contacted.answers | default({}) }}"
 
-- name: exercise_communication | Show how each contact is reached
+- name: continuity | exercise_communication | Show how each contact is reached
   ansible.builtin.debug:
     msg: "{{ plan.people | zip(plan.people.values() | map(attribute='receiver', default='by hand')) | map('join', ': ') }}"
 
-- name: exercise_communication | Send a message to each contact that has a receiver
+- name: continuity | exercise_communication | Send a message to each contact that has a receiver
   ansible.builtin.include_role:
     name: fraiseql.resilience.monitoring
     tasks_from: contacts.yml
@@ -25,10 +25,10 @@
   vars:
     __monitoring_contacts: "{{ dict(plan.people | zip(plan.people.values() | map(attribute='receiver', default='')) | selectattr(1)) }}"
 
-- name: exercise_communication | Judge the answers
+- name: continuity | exercise_communication | Judge the answers
   fraiseql.resilience.exercise: *judged
   register: exercised
 
-- name: exercise_communication | Sign the answers
+- name: continuity | exercise_communication | Sign the answers
   ansible.builtin.include_tasks: exercise_signed.yml
   when: not ansible_check_mode

@@ -1,10 +1,10 @@
 ---
-- name: exercise_review | Check the continuity plan and show what is due
+- name: continuity | exercise_review | Check the continuity plan and show what is due
   ansible.builtin.import_tasks: plan_checked.yml
   vars:
     plan_state: reviewed
 
-- name: exercise_review | Plan the drills of the next quarter
+- name: continuity | exercise_review | Plan the drills of the next quarter
   fraiseql.resilience.gameday:
     name: "{{ resilience_cluster }}"
     engine: "{{ resilience_ha_engine | default('manual') }}"
@@ -18,13 +18,13 @@
     file: "{{ resilience_gameday_file | default(omit) }}"
   register: planned
 
-- name: exercise_review | Pass the review to the next AWX workflow node
+- name: continuity | exercise_review | Pass the review to the next AWX workflow node
   ansible.builtin.set_stats:
     data:
       resilience_exercise_due: "{{ checked.due }}"
       resilience_gameday_plan: "{{ planned.plan }}"
 
-- name: exercise_review | Show the drills of the next quarter
+- name: continuity | exercise_review | Show the drills of the next quarter
   ansible.builtin.debug:
     msg: "{{ planned.table + ['', 'first: ' ~ planned.plan[0].command] + left_out }}"
   vars:

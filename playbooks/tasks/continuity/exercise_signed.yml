@@ -1,6 +1,6 @@
 ---
 # Needs: exercise; exercised, the result of the module exercise.
-- name: exercise_signed | Create the evidence folder of the exercise
+- name: continuity | exercise_signed | Create the evidence folder of the exercise
   fraiseql.resilience.evidence:
     state: opened
     operation: "{{ exercise }}"
@@ -8,20 +8,20 @@
     cluster: "{{ resilience_cluster }}"
     directory: "{{ resilience_evidence_directory | default('evidence') }}"
 
-- name: exercise_signed | Sign the evidence of the exercise
+- name: continuity | exercise_signed | Sign the evidence of the exercise
   fraiseql.resilience.evidence:
     state: sealed
     report: "{{ exercised.report }}"
   register: sealed
 
-- name: exercise_signed | Copy the evidence to the repository host
+- name: continuity | exercise_signed | Copy the evidence to the repository host
   ansible.builtin.import_tasks: ../evidence_copies.yml
 
-- name: exercise_signed | Show the result of the exercise
+- name: continuity | exercise_signed | Show the result of the exercise
   ansible.builtin.debug:
     msg: "{{ exercised.report.checks | map(attribute='reason') + [sealed.verdict, sealed.path] | select }}"
 
-- name: exercise_signed | Check that the exercise did not fail
+- name: continuity | exercise_signed | Check that the exercise did not fail
   fraiseql.resilience.require:
     that: sealed.verdict != 'failed'
     message: "The exercise failed: {{ exercised.report.checks | selectattr('verdict', '==', 'failed') | map(attribute='reason') | join('; ') }}"

@@ -1,5 +1,5 @@
 ---
-- name: exercise_tabletop | Write the pages of the exercise, or judge its record
+- name: continuity | exercise_tabletop | Write the pages of the exercise, or judge its record
   fraiseql.resilience.exercise:
     kind: tabletop
     cluster: "{{ resilience_cluster }}"
@@ -9,6 +9,6 @@
     record: "{{ resilience_exercise_record | default(omit) }}"
   register: exercised
 
-- name: exercise_tabletop | Sign the record
+- name: continuity | exercise_tabletop | Sign the record
   ansible.builtin.include_tasks: exercise_signed.yml
   when: exercised.report is defined

@@ -1,27 +1,27 @@
 ---
 # Imported on one host. Needs: plan_state, a state of the module continuity. Registers: checked.
-- name: plan_checked | Read the continuity plan
+- name: continuity | plan_checked | Read the continuity plan
   fraiseql.resilience.continuity:
     state: read
     cluster: "{{ resilience_cluster | default(omit) }}"
   register: plan
 
-- name: plan_checked | Choose the plan's cluster
+- name: continuity | plan_checked | Choose the plan's cluster
   ansible.builtin.set_fact:
     resilience_cluster: "{{ plan.cluster }}"
 
 # No host is changed, so the user needs to confirm nothing.
-- name: plan_checked | Check that the plan names a known cluster
+- name: continuity | plan_checked | Check that the plan names a known cluster
   fraiseql.resilience.confirmation:
     cluster: "{{ resilience_cluster }}"
     confirmation: "{{ resilience_cluster }}"
     needed_functions: [repositories]
   register: confirmed
 
-- name: plan_checked | Group the cluster's hosts by function
+- name: continuity | plan_checked | Group the cluster's hosts by function
   ansible.builtin.import_tasks: ../grouped.yml
 
-- name: plan_checked | Read the evidence from the hosts that keep copies
+- name: continuity | plan_checked | Read the evidence from the hosts that keep copies
   ansible.builtin.import_tasks: ../evidence_copies.yml
   vars:
     copies_state: read
@@ -29,30 +29,30 @@
     copies_since: "{{ plan.since }}"
 
 # The plan is needed most when hosts are lost. What cannot be read becomes a finding.
-- name: plan_checked | Read the repositories or report the error
+- name: continuity | plan_checked | Read the repositories or report the error
   delegate_to: "{{ repository }}"
   ignore_unreachable: true
   vars:
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
     stanza: "{{ hostvars[repository].resilience_stanza | default(resilience_cluster) }}"
   block:
-    - name: plan_checked | Read the age of the newest WAL
+    - name: continuity | plan_checked | Read the age of the newest WAL
       fraiseql.resilience.recovery_window_info:
         stanza: "{{ stanza }}"
         read_wal: false
       register: window
 
-    - name: plan_checked | Read the sizes of the backups
+    - name: continuity | plan_checked | Read the sizes of the backups
       fraiseql.resilience.pgbackrest_info:
         stanza: "{{ stanza }}"
       register: listed
       when: window is reachable
   rescue:
-    - name: plan_checked | Report why the repositories cannot be read
+    - name: continuity | plan_checked | Report why the repositories cannot be read
       ansible.builtin.debug:
         var: ansible_failed_result.msg
 
-- name: plan_checked | Compare the plan with the facts
+- name: continuity | plan_checked | Compare the plan with the facts
   fraiseql.resilience.continuity:
     state: "{{ plan_state }}"
     file: "{{ plan.file }}"

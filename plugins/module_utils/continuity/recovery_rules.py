@@ -103,12 +103,16 @@ def _emergencies(plan: Plan, facts: Facts, name: str) -> list[Evidence]:
 
 def _decisions(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
     """Each measured time until a person decided. A drill decides by itself, so it shows none."""
-    emergencies = _emergencies(plan, facts, name)
-    for incident in facts.fresh(plan, "incident"):
-        began = moment(incident.details, "incident", "began_utc")
-        if began is not None and not incident.details["incident"].get("drill"):
-            closed = moment(incident.details, "incident", "closed_utc") or incident.at
-            yield from ((one.began - began, (incident,)) for one in emergencies if began <= one.began <= closed)
+    for operation in _emergencies(plan, facts, name):
+        during = [
+            (operation.began - began, (one,))
+            for one in facts.fresh(plan, "incident")
+            if (began := moment(one.details, "incident", "began_utc")) is not None
+            and began <= operation.began <= (moment(one.details, "incident", "closed_utc") or one.at)
+        ]
+        # Alerts during a drill open more incidents, which are not marked as drills.
+        if not any(one.details["incident"].get("drill") for _seconds, (one,) in during):
+            yield from during
     for training in facts.fresh(plan, "training", scenario=name):
         # A training does not record the decision. It was made before the repair was verified.
         if (verified := number(training.details, "training", "seconds", "verified")) is not None:

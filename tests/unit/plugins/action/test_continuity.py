@@ -91,6 +91,7 @@ def test_a_lost_repository_host_leaves_promises_without_proof(site: Site) -> Non
     )
 
 
+@pytest.mark.acceptance
 def test_the_review_shows_answers_what_is_due_and_the_next_drills(site: Site) -> None:
     given = {"resilience_exercise": "communication", "resilience_exercise_answers": {"anna": "1 min", "ben": "never"}}
     run(site, "exercise", *CLUSTER, "-e", json.dumps(given), works=False)

@@ -66,7 +66,7 @@ def test_the_first_person_gets_the_first_message_and_the_runbook_of_the_first_re
     given = {name: option.get("default") for name, option in incident.ARGUMENTS.items()}
     given |= {"state": "noted", "cluster": "lab", "note": "I look", "person": "anna", "evidence": str(tmp_path)}
     given["journals"] = [{"20261219T031200Z-lab": journal}]
-    action = t.cast("incident.ActionModule", SimpleNamespace(check=True))
+    action = t.cast("incident.ActionModule", SimpleNamespace(check=True, _templar=SimpleNamespace(template=str)))
     done = incident._Work(action, given, {"groups": {"all": []}}).done()
     assert "SEV1 on lab: No primary." in done["messages"]["colleagues"]
     assert done["post"] == f"{done['messages']['colleagues']}\nCrash: `run`"

@@ -62,12 +62,20 @@ Patroni decides about a failover, but not about a restore:
   expected: [[rto, unknown, "data_loss:", until a person decides]]
 a real incident and a training took longer:
   facts:
-    evidence:
+    evidence: &emergency
       book: {days_ago: 1, operation: runbook, scenario: primary_host_lost, began_utc: "2027-01-14T10:30:00Z"}
       failover: {days_ago: 1, operation: failover, began_utc: "2027-01-14T10:40:00Z", ended_utc: "2027-01-14T10:41:00Z"}
       incident: {days_ago: 1, operation: incident, details: {incident: {began_utc: "2027-01-14T10:00:00Z"}}}
       training: {days_ago: 3, operation: training, scenario: data_loss, details: {training: {seconds: {verified: 3300}}}}
   expected: [[rto, failed, "primary_host_lost:", "40 min until a person decided, 60 s"], [rto, failed, "data_loss:", 55 min until]]
+no person decides in an incident that overlaps a drill:
+  facts:
+    evidence:
+      <<: *emergency
+      training: null
+      host_tabletop: null
+      drilled: {days_ago: 1, operation: incident, details: {incident: {began_utc: "2027-01-14T09:59:00Z", drill: true}}}
+  expected: [[rto, unknown, "primary_host_lost:", until a person decides]]
 signatures:
   facts:
     plan_changed_after_signing: true
