@@ -10,5 +10,6 @@
 #     evidence: {host: {days_ago: 11}}
 #   line: "another text"           # exactly once in the edited plan; it begins in the line that a finding must name. Or a line number
 #
+# Put each text in quotes, also dates.
 # A case is found if this check names this line, as its own line or with "see line", and the verdict is not passed.
 []

@@ -13,8 +13,8 @@ unknown names:
   edits: [{old: HostDown, new: HostsDown}, {old: "[data_loss]", new: "[dataloss]"}, {old: "approver: carla", new: "approver: zoe"}]
   expected: [[name, failed, zoe, people], [name, failed, HostsDown, "names: HostDown"], [name, failed, dataloss, not a runbook]]
 dates:
-  edits: [{old: 2027-03-01, new: 2027-04-16}, {old: 2027-02-15, new: 2027-01-14}, {old: 2027-06-30, new: 2027-06-31}]
-  expected: [[date, failed, 2027-04-16, due by 2027-04-15], [date, failed, 2027-01-14, was due], [date, failed, 2027-06-31, does not exist]]
+  edits: [{old: 2027-03-01, new: 2027-04-16}, {old: 2027-02-15, new: 2027-01-14}, {old: 2027-06-30, new: "2027-06-31"}]
+  expected: [[date, failed, 2027-04-16, due by 2027-04-15], [date, failed, 2027-01-14, was due], [date, failed, "2027-06-31", does not exist]]
 monthly availability and a weekly copy:
   edits: [{old: "days: 365", new: "days: 30"}, {old: "interval: 4 min", new: "interval: 7 d"}]
   expected:
