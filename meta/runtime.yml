@@ -22,6 +22,7 @@ action_groups:
     - evidence_copies
     - fencing
     - files
+    - fleet
     - gameday
     - gateway_hold
     - host_survey

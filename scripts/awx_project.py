@@ -63,6 +63,7 @@ class Job:
 
 QUESTIONS: t.Final = {
     "resilience_cluster": Question("Cluster", "The name of the cluster in the inventory", required=True),
+    "resilience_clusters": Question("Clusters", "Such as orders,shop_*. Empty: all clusters of the inventory"),
     "resilience_confirm": Question("Repeat the cluster's name", "Confirms that this cluster may change", required=True),
     "resilience_candidate": Question("Member to promote", "Empty: the best standby"),
     "resilience_lost_region": Question("Lost region", "The region whose hosts are all lost", required=True),
@@ -113,6 +114,8 @@ JOBS: t.Final = (
     ),
     Job("backup", ("resilience_backup_type", "resilience_backup_repo")),
     Job("verify", ("resilience_verify_level", "resilience_verify_repo")),
+    Job("fleet_status", ("resilience_clusters",)),
+    Job("fleet_verify", ("resilience_clusters", "resilience_verify_level", "resilience_verify_repo")),
     Job("keys"),
     Job("restore_table", ("resilience_table", "resilience_restore_time")),
     Job("availability_report", ("resilience_report_month",)),
@@ -261,7 +264,8 @@ KEY_TYPE: t.Final = {
 
 
 def template(job: Job) -> Plain:
-    names = ("resilience_cluster", *(("resilience_confirm",) if job.approvals else ()), *job.questions)
+    cluster = () if "resilience_clusters" in job.questions else ("resilience_cluster",)
+    names = (*cluster, *(("resilience_confirm",) if job.approvals else ()), *job.questions)
     asked = survey((*names, "resilience_break_glass") if job.approvals else names)
     credentials = ["Resilience: sign evidence", *(["Resilience: read approvals"] if job.approvals else [])]
     found = {

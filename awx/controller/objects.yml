@@ -281,6 +281,75 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
+  - name: 'Resilience: fleet status'
+    description: Show the status of many clusters on one page, sorted by what needs attention first.
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    project: '{{ resilience_awx_project }}'
+    inventory: '{{ resilience_awx_inventory }}'
+    playbook: fleet_status.yml
+    job_type: run
+    execution_environment: Resilience
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
+    ask_job_type_on_launch: false
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Clusters
+          question_description: 'Such as orders,shop_*. Empty: all clusters of the inventory'
+          required: false
+          type: text
+          variable: resilience_clusters
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+  - name: 'Resilience: fleet verify'
+    description: Verify a backup of many clusters, and show the results on one page.
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    project: '{{ resilience_awx_project }}'
+    inventory: '{{ resilience_awx_inventory }}'
+    playbook: fleet_verify.yml
+    job_type: run
+    execution_environment: Resilience
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence''] }}'
+    ask_job_type_on_launch: false
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Clusters
+          question_description: 'Such as orders,shop_*. Empty: all clusters of the inventory'
+          required: false
+          type: text
+          variable: resilience_clusters
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Level
+          question_description: ''
+          required: false
+          type: multiplechoice
+          variable: resilience_verify_level
+          min: 0
+          max: 1024
+          default: standard
+          choices:
+            - quick
+            - standard
+            - full
+        - question_name: Number of the repository
+          question_description: 'Empty: as the level says'
+          required: false
+          type: integer
+          variable: resilience_verify_repo
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
   - name: 'Resilience: keys'
     description: Show which encryption key each backup needs, and check that this key is in escrow.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'

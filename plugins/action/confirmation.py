@@ -21,6 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inventory import Inventory
 
 ARGUMENTS: t.Final[dict[str, t.Any]] = {
     "state": {"type": "str", "default": "asked", "choices": ["asked", "given"]},
@@ -51,7 +52,7 @@ class ActionModule(ActionBase):
                 return {"changed": False, "cluster": given["cluster"]}
             _demand_whole_values(load_extra_vars(self._loader))
             inventory = Inventory(variables)
-            known = [given["cluster"]] if inventory.is_cluster(given["cluster"]) else inventory.clusters()
+            known = [given["cluster"]] if inventory.is_cluster(given["cluster"] or "") else inventory.clusters()
             cluster = confirm(given["cluster"], given["confirmation"], known, destructive=not self._task.check_mode)
             inventory.demand_functions(cluster, given["needed_functions"])
             self._demand_all_hosts(variables["groups"][cluster], cluster)
@@ -91,60 +92,6 @@ class ActionModule(ActionBase):
                 given="--limit, or another choice of hosts, excludes localhost",
                 next_variables={"--limit": None},
             )
-
-
-class Inventory:
-    """The inventory's clusters and the functions of their hosts. Reads variables only of hosts that it needs."""
-
-    def __init__(self, variables: t.Mapping[str, t.Any]) -> None:
-        self._groups: functions_rules.Groups = variables.get("groups", {})
-        self._variables = variables.get("hostvars", {})
-        self._called: dict[str, dict[str, str]] = {}
-
-    def clusters(self) -> list[str]:
-        return sorted(filter(self.is_cluster, self._groups))
-
-    def is_cluster(self, name: str | None) -> bool:
-        return name in self._groups and functions_rules.is_cluster(name, self._called_in(name), self._groups)
-
-    def addressed(self, cluster: str) -> dict[str, t.Any]:
-        """The cluster's observer, and for each host the groups that playbooks address."""
-        hosts = functions_rules.by_function(self._called_in(cluster), self._groups)
-        groups = functions_rules.addressed(cluster, hosts)
-        return {
-            "observer": hosts["observers"][0],
-            "hosts": [{"name": host, "groups": names} for host, names in groups.items()],
-        }
-
-    def demand_functions(self, cluster: str, functions: t.Iterable[str]) -> None:
-        """Require a host of the cluster for each function.
-
-        :raises InputError: the inventory has no such host.
-        """
-        called = self._called_in(cluster)
-        hosts = functions_rules.by_function(called, self._groups)
-        for function in functions:
-            if not hosts[function]:
-                group = " or ".join(sorted({names[function] for names in called.values()}))
-                raise InputError(
-                    f"no host of {cluster} is in the inventory group {group}, and this playbook needs one",
-                    next_step=f"add the host to the group {group}, even if it is off, then run this command again. "
-                    "Set up a new host with the playbook site first",
-                    next_variables={},
-                )
-
-    def _called_in(self, cluster: str) -> dict[str, dict[str, str]]:
-        return {host: self._called_by(host) for host in self._groups[cluster]}
-
-    def _called_by(self, host: str) -> dict[str, str]:
-        """The names that a host's variables give to the group of each function."""
-        if host not in self._called:
-            own = self._variables[host]
-            self._called[host] = {
-                function: str(own.get(variable) or usual)
-                for function, (variable, usual) in functions_rules.VARIABLES.items()
-            }
-        return self._called[host]
 
 
 def _demand_whole_values(asked: t.Mapping[str, t.Any]) -> None:

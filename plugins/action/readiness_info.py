@@ -10,10 +10,10 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import readiness_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed, trust
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.screen import screen, summary
 
@@ -38,6 +38,7 @@ class ActionModule(ActionBase):
                 "verification_days": {"type": "float", "default": readiness_rules.VERIFICATION_DAYS},
                 "writes": {"type": "dict"},
                 "monitored": {"type": "bool"},
+                "show": {"type": "bool", "default": True},
             }
         )
         trusted = trust.trusted(task_vars or {}, given["name"], self._templar.template)
@@ -58,8 +59,8 @@ class ActionModule(ActionBase):
         if status["next_playbook"]:
             status["next_command"] = advice.playbook_command(status["next_playbook"], {}, task_vars or {})
         told = {"screen": screen(status), "summary": summary(status)}
-        # Ansible prints results as JSON or YAML, with quotes. Plain lines are easier to read.
-        Display().display("\n".join(["", *told["screen"], ""]))
+        if given["show"]:
+            show(told["screen"])
         return {"changed": False, "status": status, "verdict": status["verdict"], **told}
 
 

@@ -57,8 +57,10 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_ok(self, result: t.Any) -> None:
         self._answer(result)
-        if str(result._task.action) in DEBUG and "msg" in result._result:
-            self._tell("shown", host=_host(result), said=result._result["msg"])
+        if str(result._task.action) in DEBUG:
+            for shown in result._result.get("results") or [result._result]:
+                if "msg" in shown:
+                    self._tell("shown", host=_host(result), said=shown["msg"])
 
     def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:
         self._answer(result)

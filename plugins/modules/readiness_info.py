@@ -68,6 +68,10 @@ options:
     description: >-
       Whether alerts are sent, as in C(resilience_monitoring). This is only shown. Leave it out if it is not known.
     type: bool
+  show:
+    description: Whether to print the status on the terminal.
+    type: bool
+    default: true
 """
 
 EXAMPLES = r"""

@@ -33,6 +33,7 @@ import ci
 import exposure
 import fired
 import first_response
+import fleet_status
 import forecast_error
 import green_faults
 import imports
@@ -126,6 +127,7 @@ MEASUREMENTS = {
     "health": Measurement(ours=answering.agent, reference=answering.patroni, here=True),
     "member_cpu": Measurement(ours=member_cpu.highest, rounds=3),
     "imports": Measurement(ours=imports.between_packages, rounds=1, here=True),
+    "fleet_status": Measurement(ours=fleet_status.seconds, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
     "ci": Measurement(ours=ci.minutes, rounds=1, here=True),
     "linter": Measurement(ours=linter.found, reference=linter.total, rounds=1, here=True),

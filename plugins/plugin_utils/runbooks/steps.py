@@ -143,7 +143,7 @@ class Steps:
                 _end(process)
             lines = told.read_bytes() if told.exists() else b""
         one_module = not isinstance(prepared.playbook, str)
-        seen = list(_told(lines))
+        seen = list(events(lines))
         ran = outcome.Ran(process.returncode, late, prepared.seconds, seen, output, one_module, prepared.looks)
         return Result(outcome.judged(ran), time.monotonic() - begin, lines)
 
@@ -243,7 +243,7 @@ def _end(process: subprocess.Popen[bytes]) -> None:
     t.cast("t.IO[bytes]", process.stdout).close()
 
 
-def _told(lines: bytes) -> Iterator[dict[str, t.Any]]:
+def events(lines: bytes) -> Iterator[dict[str, t.Any]]:
     """What a step's run has reported. An incomplete line is ignored."""
     for line in lines.splitlines():
         with contextlib.suppress(ValueError):

@@ -29,9 +29,9 @@ CLUSTERS: dict[str, tuple[dict[str, t.Any], str]] = {
 
 def test_the_status_comes_from_an_observer_that_could_read_the_cluster(tmp_path: Path) -> None:
     [answer] = [
-        play
-        for play in yaml.safe_load((catalogue.TOP / "playbooks" / "status.yml").read_text())
-        if "observer" in play.get("vars", {})
+        task
+        for task in yaml.safe_load((catalogue.TOP / "playbooks" / "tasks" / "status_judged.yml").read_text())
+        if "observer" in task.get("vars", {})
     ]
     write = {
         "ansible.builtin.copy": {"content": "{{ observer }}", "dest": "{{ playbook_dir }}/{{ resilience_cluster }}"}

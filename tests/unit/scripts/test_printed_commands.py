@@ -33,8 +33,8 @@ def test_commands_are_found_in_blocks_and_sentences() -> None:
         ("-i x fraiseql.resilience.fail_over", "there is no playbook fail_over"),
         ("fraiseql.resilience.status -e resilience_cluster=orders", "it names no inventory"),
         (
-            "-i x fraiseql.resilience.status -e resilience_clusters=orders",
-            "nothing reads the variable resilience_clusters",
+            "-i x fraiseql.resilience.status -e resilience_klaster=orders",
+            "nothing reads the variable resilience_klaster",
         ),
         ("-i x fraiseql.resilience.failover -e resilience_cluster=orders", "it lacks resilience_confirm"),
     ],

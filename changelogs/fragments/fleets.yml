@@ -1,0 +1,7 @@
+---
+major_changes:
+  - >-
+    fleet, playbooks fleet_status and fleet_verify - new. They check many clusters in one job, and write one page that is sorted by what
+    needs attention first. AWX gets a job template for each.
+bugfixes:
+  - playbook status - an unreachable repository host no longer causes a second error about an undefined variable.
