@@ -25,6 +25,7 @@ action_groups:
     - exercise
     - fencing
     - files
+    - fleet
     - gameday
     - gateway_hold
     - host_survey

@@ -34,6 +34,7 @@ import continuity_plans
 import exposure
 import fired
 import first_response
+import fleet_status
 import forecast_error
 import green_faults
 import imports
@@ -128,6 +129,7 @@ MEASUREMENTS = {
     "health": Measurement(ours=answering.agent, reference=answering.patroni, here=True),
     "member_cpu": Measurement(ours=member_cpu.highest, rounds=3),
     "imports": Measurement(ours=imports.between_packages, rounds=1, here=True),
+    "fleet_status": Measurement(ours=fleet_status.seconds, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
     "ci": Measurement(ours=ci.minutes, rounds=1, here=True),
     "contradictions": Measurement(ours=continuity_plans.found, reference=continuity_plans.total, rounds=1, here=True),
