@@ -12,8 +12,12 @@
     __resilience_restarts_here: false
     __resilience_planning: true
     observer: "{{ groups[resilience_observers_group] | default([]) | select('in', groups[resilience_cluster]) | first | default('') }}"
-    tried: "{{ resilience_site_trial | default('') in ['', none] or resilience_site_trial | bool }}"
     asks: "{{ ansible_play_hosts_all | select('in', groups[resilience_cluster]) | first }}"
+    ruled_out: >-
+      {{ 'resilience_site_trial is false' if resilience_site_trial | default('') not in ['', none] and not resilience_site_trial | bool
+         else 'this run selects tasks by their tags' if 'all' not in ansible_run_tags or 'upkeep' in ansible_skip_tags
+         else 'the cluster has no observer' if not observer else '' }}
+    obstacle: "{{ ruled_out or hostvars[asks].site_obstacle | default(observer ~ ' shows no record of a complete setup') }}"
   roles:
     - {role: fraiseql.resilience.cluster, tags: [always]}
   tasks:
@@ -22,12 +26,20 @@
         file: ../tasks/site_running.yml
         apply:
           delegate_to: "{{ observer }}"
-          tags: [always]
-      when: not ansible_check_mode and inventory_hostname == asks and observer | length > 0 and tried
+      when: not ansible_check_mode and inventory_hostname == asks and ruled_out == ''
+
+    - name: Warn that the hosts cannot undo a bad change
+      ansible.builtin.debug:
+        msg: "This run changes {{ resilience_cluster }} without automatic undo, approval and evidence, because {{ obstacle }}"
+      vars:
+        known: >-
+          {{ ansible_play_hosts | select('in', groups[resilience_cluster]) | map('extract', hostvars)
+             | map(attribute='__resilience_known.stdout', default='') | join }}
+      when: not ansible_check_mode and inventory_hostname == asks and obstacle != '' and 'cluster' in known
       tags: [always]
 
     - name: Compare the files of a running cluster with the inventory
-      when: hostvars[asks].site_obstacle | default('new') == ''
+      when: obstacle == ''
       block:
         - name: Find the roles that configure the host
           ansible.builtin.include_tasks: ../tasks/configure_roles.yml
@@ -35,19 +47,23 @@
         - name: Check the new files of the host's services
           ansible.builtin.include_tasks: ../tasks/configure_written.yml
 
+        - name: Store in a variable which files get a new content
+          ansible.builtin.set_fact:
+            site_revised: "{{ ansible_facts.resilience_revised | difference(configure_left | default([])) }}"
+
 - name: Begin the configuration change of a running cluster
   hosts: "{{ resilience_cluster | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
   vars:
     changing: >-
-      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('ansible_facts.resilience_revised', 'defined')
+      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('site_revised', 'defined') | selectattr('site_revised')
          | map(attribute='inventory_hostname') }}
     revised: "{{ changing | map('extract', hostvars, 'resilience_cluster') | unique }}"
   tasks:
     - name: Begin the configuration change
       ansible.builtin.include_tasks: ../tasks/site_revised.yml
-      when: configure_roles is defined and [inventory_hostname] == changing[:1]
+      when: inventory_hostname in changing[:1]
 
 - name: Change the configuration, so that the hosts undo a bad change
   ansible.builtin.import_playbook: configuration_trial.yml

@@ -16,6 +16,9 @@
       ansible.builtin.include_role:
         name: fraiseql.resilience.monitoring
         tasks_from: check.yml
+      vars:
+        __monitoring_excused: >-
+          {{ ansible_play_hosts | map('extract', hostvars) | selectattr('configure_missing') | map(attribute='inventory_hostname') }}
   rescue:
     - name: configure_ended | Store in a variable which targets do not answer
       ansible.builtin.set_fact:
@@ -68,6 +71,10 @@
       name: "configuration_of_{{ inventory_hostname }}"
       verdict: "{{ 'failed' if refused else 'passed' }}"
       reason: >-
-        {{ inventory_hostname ~ (' has its old configuration, because the change failed: ' ~ refused | join('; ') if refused
-           else ' uses its new configuration: ' ~ configure_held.changed_files | join(', ')
+        {{ 'The hosts have their old configuration, because the change failed on ' ~ refused | join('; ') ~ way_out if refused
+           else inventory_hostname ~ (' uses its new configuration: ' ~ configure_held.changed_files | join(', ')
            if configure_held.changed_files | default([]) else ' had nothing to change') }}
+  vars:
+    way_out: >-
+      {{ ' If the change is correct but needs the later steps of site, run site with -e resilience_site_trial=false'
+         if trial_playbook == 'site' else '' }}

@@ -6,6 +6,7 @@
     cmd: |
       cd /etc/systemd/system
       test -e pgbackrest.service || echo pgbackrest
+      test -e /usr/local/lib/fraiseql-resilience/login_secrets.py || echo gateway
       test -e resilience-health.service || echo health
       test -e resilience-responder.service || echo responder
       test -d prometheus-node-exporter.service.d || echo monitoring
@@ -15,6 +16,10 @@
 
 - name: configure_roles | Store in a variable which roles configure the host
   ansible.builtin.set_fact:
+    # A fact cache may still have the results of an earlier run.
+    cacheable: true
+    resilience_differs: false
+    resilience_revised: []
     configure_roles: "{{ wanted | split | reject('in', configure_absent.stdout_lines) }}"
     configure_missing: "{{ wanted | split | select('in', configure_absent.stdout_lines) }}"
   vars:

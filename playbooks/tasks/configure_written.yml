@@ -51,12 +51,20 @@
     tasks_from: check.yml
   when: not __resilience_planning | default(false) and 'application' in configure_roles
 
-- name: configure_written | Show outdated files that only the playbook site.yml replaces
-  ansible.builtin.debug:
-    msg: "The playbook site writes these files on {{ inventory_hostname }}, and restarts their services: {{ left | join(', ') }}"
+- name: configure_written | Report outdated files that only the playbook site replaces
+  when: left | length > 0
   vars:
     left: >-
       {{ [__gateway_left_haproxy | default({}), __gateway_left_pgbouncer | default({}), __health_left_socket | default({}),
           __health_left_service | default({}), __health_left_program | default({})]
          | map(attribute='changed_files', default=[]) | flatten }}
-  when: left | length > 0
+  block:
+    - name: configure_written | Store the outdated files in a variable
+      ansible.builtin.set_fact:
+        configure_left: "{{ left }}"
+
+    - name: configure_written | Show outdated files that only the playbook site.yml replaces
+      ansible.builtin.debug:
+        msg: >-
+          The playbook site writes these files on {{ inventory_hostname }} without an automatic undo, and restarts their services:
+          {{ left | join(', ') }}

@@ -125,5 +125,5 @@
     that: sealed.verdict == 'passed'
     message: >-
       The operation has ended, but did not pass all checks (verdict {{ sealed.verdict }}): {{ judged.checks |
-      rejectattr('verdict', '==', 'passed') | map(attribute='reason') | join('; ') }}. Evidence: {{ sealed.path }}
+      rejectattr('verdict', '==', 'passed') | map(attribute='reason') | unique | join('; ') }}. Evidence: {{ sealed.path }}
     changed: true

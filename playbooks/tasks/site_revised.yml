@@ -11,7 +11,7 @@
 
 # The change needs the same approvals as with the playbook configure. But site needs no confirmation.
 - name: site_revised | Check the approvals and create the evidence folder
-  ansible.builtin.include_tasks: begin.yml
+  ansible.builtin.include_tasks: ../tasks/begin.yml
   vars:
     operation: configure
     resilience_confirm: "{{ resilience_cluster }}"

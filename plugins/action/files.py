@@ -107,8 +107,10 @@ def record_in(told: str) -> dict[str, written_files.Entry]:
 
 def is_revised(wanted: Wanted, told: str) -> bool:
     """Whether a file that differs gets a new content. Otherwise, it is created or gets back what Ansible last wrote."""
-    written = record_in(told).get(wanted.dest)
-    return wanted.content is not None and exists(wanted, told) and (written is None or written != wanted.recorded())
+    if wanted.content is None or not exists(wanted, told):
+        return False
+    content = hashlib.sha256(wanted.content).hexdigest()
+    return f"{content}  {wanted.dest}" not in told.splitlines() and content not in record_in(told).get(wanted.dest, [])
 
 
 def exists(wanted: Wanted, told: str) -> bool:
@@ -149,8 +151,9 @@ class ActionModule(ActionBase):
         if done.get("failed"):
             return done
         changed = [one.dest for one in new] + done["changed_files"]
-        revised = any(is_revised(one, told) for one in differ if one.dest in changed)
-        facts = {"resilience_differs": True, **({"resilience_revised": True} if revised else {})}
+        revised = [one.dest for one in differ if one.dest in changed and is_revised(one, told)]
+        earlier = (task_vars or {}).get("ansible_facts", {}).get("resilience_revised", [])
+        facts = {"resilience_differs": True, "resilience_revised": sorted({*earlier, *revised})}
         differs = {"ansible_facts": facts} if changed and self._task.check_mode else {}
         return {
             **differs,

@@ -84,8 +84,8 @@ EXAMPLES = r"""
 RETURN = r"""
 ansible_facts:
   description: >-
-    In check mode, the fact C(resilience_differs) is true if a file would change. C(resilience_revised) is true if an
-    existing file would get another content than Ansible last wrote.
+    In check mode, the fact C(resilience_differs) is true if a file would change. C(resilience_revised) lists the
+    existing files of this and earlier tasks that would get another content than Ansible last wrote.
   returned: in check mode, if a file would change
   type: dict
   sample: {resilience_differs: true}

@@ -69,6 +69,7 @@ EXCEPTIONS = {
     "roles/gateway/files/hold_clients.py": "on gateways, the directory of the state belongs to root",
     "roles/gateway/files/try_haproxy.py": OWN_FOLDER,
     "roles/gateway/files/try_pgbouncer.py": OWN_FOLDER,
+    "roles/lab/files/compile_once.py": "in the home directory of root",
     "roles/observer/files/api_probe.py": SERVICE,
     "roles/observer/files/probe.py": SERVICE,
     "roles/postgresql/files/try_postgresql.py": "it runs as the user postgres, in its own folder",

@@ -127,7 +127,7 @@ steps:
     destructive: data_loss
     approvals: 2
     irreversible: New commits are on the primary's disks alone meanwhile.
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_protection: async}}
+    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_protection: async, resilience_site_trial: "false"}}
     command:
       - host: $PRIMARY
         run: sudo -u postgres psql --command "ALTER SYSTEM SET synchronous_standby_names = ''" --command 'SELECT pg_reload_conf()'

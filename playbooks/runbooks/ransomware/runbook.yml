@@ -150,7 +150,7 @@ steps:
     phase: recovery
     seconds: 1800
     destructive: none
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER}}
+    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
     command:
       - {host: repositories, run: "timeout 60 sh -c 'until sudo -u postgres pgbackrest --stanza=$STANZA stanza-create; do sleep 1; done'"}
       - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA check}

@@ -194,7 +194,7 @@ steps:
     phase: aftercare
     seconds: 7200
     destructive: none
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER}}
+    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
     command:
       - host: repositories
         run: |

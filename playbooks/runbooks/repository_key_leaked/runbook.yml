@@ -86,7 +86,7 @@ steps:
     phase: mitigation
     seconds: 1200
     destructive: none
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER}}
+    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
     command:
       - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 info | grep 'status: ok'"}
       - {host: members, run: "sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 info | grep 'status: ok'"}

@@ -122,7 +122,7 @@ steps:
     phase: recovery
     seconds: 3600
     destructive: none
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER}}
+    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
     command:
       - host: repositories
         run: |

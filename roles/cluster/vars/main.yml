@@ -233,6 +233,7 @@ __resilience_layout:
   repository 2: "{{ hostvars[__resilience_members | min].pgbackrest_s3_endpoint | default('') | length > 0 }}"
   pgbackrest_receiver_enabled: "{{ hostvars[__resilience_members | min].pgbackrest_receiver_enabled | default(false) | bool }}"
   postgresql_application_roles: "{{ hostvars[__resilience_members | min].postgresql_application_roles | default([]) | map(attribute='name') | sort }}"
+  health_port: "{{ hostvars[__resilience_members | min].health_port | default(8008) | int }}"
   resilience_ha_engine: "{{ resilience_ha_engine }}"
   resilience_password_generation: "{{ resilience_password_generation | int }}"
 __resilience_layout_file: "{{ __resilience_root }}/etc/fraiseql-resilience/layout.json"

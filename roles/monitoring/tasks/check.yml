@@ -10,7 +10,8 @@
   # Until Prometheus has scraped a target, its health is unknown.
   until: >-
     __monitoring_silent is succeeded and __monitoring_silent.json.data.activeTargets | length > 0
-    and __monitoring_silent.json.data.activeTargets | rejectattr('health', '==', 'up') | list | length == 0
+    and __monitoring_silent.json.data.activeTargets | rejectattr('health', '==', 'up')
+      | rejectattr('labels.instance', 'in', __monitoring_excused | default([])) | list | length == 0
   retries: 30
   delay: 2
   when: __monitoring_is_observer | bool and not ansible_check_mode

@@ -12,7 +12,7 @@
     enabled: true
     state: started
     daemon_reload: true
-  when: __pgbackrest_expiring | length > 0 and not ansible_check_mode
+  when: __pgbackrest_expiring | length > 0 and not (ansible_check_mode or __resilience_planning | default(false))
 
 - name: configure_expiry | Stop the timer that deletes old backups of earlier keys
   ansible.builtin.shell:

@@ -34,11 +34,11 @@
     owner: root
     group: "{{ __responder_user }}"
     mode: "0640"
-  when: not ansible_check_mode
+  when: not (ansible_check_mode or __resilience_planning | default(false))
 
 - name: observer | Read the public key of the observer
   fraiseql.resilience.shell_info:
     cmd: cut -d ' ' -f 1,2 {{ __responder_key | quote }}.pub
   register: __responder_public
   # In check mode, the key may not exist yet.
-  when: not (ansible_check_mode and __responder_keyed is changed)
+  when: not ((ansible_check_mode or __resilience_planning | default(false)) and __responder_keyed is changed)
