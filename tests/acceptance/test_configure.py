@@ -20,10 +20,10 @@ from pathlib import Path
 import pytest
 from lab_hosts import TOP, Lab, Played, eventually
 
-#: Files of a host's configuration. Programs are left out: they belong to the version of the collection.
+#: Files of a host's configuration. Programs and their hashes belong to the version of the collection, not to it.
 FILES = (
     "find /etc/postgresql /etc/patroni /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience"
-    " -type f -exec sha256sum {} + 2>/dev/null | sort"
+    " -type f ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
 )
 #: Seconds that a run may take: about half a minute for each host, and more for restarts and a switchover.
 RUN_SECONDS = 900
