@@ -4,8 +4,9 @@
 # whose fault can be injected, and also checks that the playbook detect finds the right runbook. Scenarios with the longest repair run last.
 SCENARIO ?= planned_switchover primary_host_lost data_loss
 LONG := region_lost repository_lost cross_region_restore ransomware
-# application_crashed needs LAB="-e lab_application=true", so it runs only by name.
-FAULTS := $(filter-out application_crashed,$(patsubst playbooks/runbooks/%/inject.yml,%,$(sort $(wildcard playbooks/runbooks/*/inject.yml))))
+# These need LAB="-e lab_application=true", so they run only by name.
+OPTIONAL := application_crashed dependency_lost
+FAULTS := $(filter-out $(OPTIONAL),$(patsubst playbooks/runbooks/%/inject.yml,%,$(sort $(wildcard playbooks/runbooks/*/inject.yml))))
 ifeq ($(SCENARIO),all)
 override SCENARIO := $(filter-out $(LONG),$(FAULTS)) $(LONG)
 override OPTIONS += -e resilience_drill_recognise=true

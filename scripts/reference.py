@@ -239,7 +239,7 @@ def drilled_runbooks() -> list[str]:
     ]
     left_out = sorted(scenarios.drilled(TOP / "playbooks" / "runbooks", None).left_out)
     links = ", ".join(f"[{name}]({name}.md)" for name in left_out)
-    why = [f"Without a drill: {links} ([why](../detection.md#signs)).\n"] if left_out else []
+    why = [f"Not in this series: {links} ([why](../detection.md#signs)).\n"] if left_out else []
     return [*about, page.drilled(found["runbooks"]), *why]
 
 

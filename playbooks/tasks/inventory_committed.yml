@@ -4,7 +4,7 @@
   ansible.builtin.set_fact:
     inventory_origin: >-
       {{ lookup('fraiseql.resilience.inventory_origin', hostvars.localhost.resilience_evidence_directory | default('evidence'),
-                resilience_approval_directory | default('approvals'), resilience_incident_directory | default('incidents')) }}
+                resilience_approval_directory | default('approvals')) }}
 
 # People read the plan before they commit, so check mode refuses nothing.
 - name: inventory_committed | Check that all changes of the inventory are committed

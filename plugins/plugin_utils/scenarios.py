@@ -19,7 +19,7 @@ DRILLS = catalogue.TOP / "playbooks" / "drills"
 #: Playbooks that create a fault, follow the procedure, and verify the result.
 PLAYED = ("inject.yml", "respond.yml", "verify.yml")
 #: Runbooks for hosts that not every cluster has, with the reason. Their drills run only by name.
-OPTIONAL = {"application_crashed": "not every cluster has an application"}
+OPTIONAL = dict.fromkeys(("application_crashed", "dependency_lost"), "not every cluster has an application")
 #: A playbook with this text creates a lab fault that ends by itself.
 _ENDS = re.compile(r"tasks_from: fault\.yml")
 _TAKES_IN = re.compile(r"(?:include_tasks|import_tasks|import_playbook): *(\S+\.yml)")

@@ -53,24 +53,35 @@ def pytest_runtest_makereport(item: pytest.Item) -> object:
     return report
 
 
-def play(playbook: str, inventory: str) -> None:
-    variables = ["-e", json.dumps(LAB), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
+def play(playbook: str, inventory: str, lab: dict[str, t.Any]) -> None:
+    variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
     command = ["ansible-playbook", "-i", inventory, *variables, f"fraiseql.resilience.{playbook}"]
     subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)
 
 
-@pytest.fixture(scope="session")
-def lab() -> t.Iterator[Lab]:
+def created(lab: dict[str, t.Any]) -> t.Iterator[Lab]:
     if given := os.environ.get("RESILIENCE_LAB"):
         yield Lab(Path(given))
         return
-    play("lab_down", "localhost,")
+    play("lab_down", "localhost,", lab)
     try:
-        play("lab_up", "localhost,")
-        play("site", f"{FOLDER}/lab/inventory.yml")
-        yield Lab(FOLDER / "lab")
+        play("lab_up", "localhost,", lab)
+        play("site", f"{lab['lab_directory']}/inventory.yml", lab)
+        yield Lab(Path(lab["lab_directory"]))
     finally:
-        play("lab_down", "localhost,")
+        play("lab_down", "localhost,", lab)
+
+
+@pytest.fixture(scope="session")
+def lab() -> t.Iterator[Lab]:
+    yield from created(LAB)
+
+
+@pytest.fixture(scope="module")
+def application_lab() -> t.Iterator[Lab]:
+    """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
+    own = {"lab_name": "application", "lab_subnet": "198.18.48.0/20", "lab_directory": str(FOLDER / "application")}
+    yield from created({**LAB, **own, "lab_application": True})
 
 
 @pytest.fixture

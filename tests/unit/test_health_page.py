@@ -43,6 +43,7 @@ LOOKS_AT = {
     "timers": "systemd timers, and the last run of their services",
     "tcp": "time until a port answers",
     "http": "status and time of a URL's answer",
+    "services": "whether each external service answers, by HTTP or at `tcp://HOST:PORT`",
     "primaries": "how many members serve as primary",
     "vantages": "what several hosts see of one service",
 }

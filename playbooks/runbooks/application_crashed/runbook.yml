@@ -118,7 +118,7 @@ drill:
   outage: false
   failures: false
   answers: {what: start}
-  not_tested: ["How users of the application felt the fault", "An application that fails at each start"]
+  not_tested: ["An application that fails at each start"]
 contacts:
   - {role: Application on call, for: leads the incident and runs the steps, after_seconds: 0}
   - {role: Database on call, for: helps if the application cannot reach the database, after_seconds: 300}

@@ -10,6 +10,7 @@ import typing as t
 from collections import deque
 from dataclasses import dataclass
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import settings_rules, written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command, owned_files
@@ -327,6 +328,20 @@ def _http(given: Given, _descriptor: Descriptor | None) -> Look:
     return look
 
 
+def _services(given: Given, _descriptor: Descriptor | None) -> Look:
+    return lambda deadline: [
+        Finding(Status.FAIL if why else Status.PASS, f"{name}: {why or 'answers'}", "lost", float(bool(why)), of=name)
+        for name, why in network_facts.outages(given["urls"], deadline).items()
+    ]
+
+
+def _service_url(given: t.Any) -> str:
+    parts = urlsplit(o.text(given))
+    if not parts.hostname or not {"http": True, "https": True, "tcp": parts.port}.get(parts.scheme):
+        raise ValueError("a URL that begins with http:// or https://, or tcp://HOST:PORT")
+    return o.text(given)
+
+
 def _primaries(given: Given, _descriptor: Descriptor | None) -> Look:
     return lambda deadline: primaries_rules.judge(network_facts.leading(given["members"], deadline))
 
@@ -509,6 +524,9 @@ KINDS: dict[str, Kind] = {
         },
         every=5.0,
         component="component",
+    ),
+    "services": Kind(
+        _services, {"urls": o.Option(o.mapped(_service_url))}, every=5.0, deadline=5.0, component="component"
     ),
     "primaries": Kind(_primaries, {"members": o.Option(o.mapped(url))}, every=2.0, component="datastore"),
     "vantages": Kind(

@@ -17,7 +17,7 @@ from datetime import datetime
 from urllib.parse import urlsplit
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.host_rules import Offset
-from ansible_collections.fraiseql.resilience.plugins.module_utils.health.http_rules import Answer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.health.http_rules import Answer, of_code
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.member_facts import LookFailed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.status_rules import Status
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.vantage_rules import Sighting
@@ -115,6 +115,24 @@ def _leads(url: str, deadline: float) -> bool | None:
     except LookFailed:
         return None
     return {200: True, 503: False}.get(code)
+
+
+def outages(services: t.Mapping[str, str], deadline: float) -> dict[str, str]:
+    """Why each service cannot be used; empty for a service that answers."""
+    names = list(services)
+    return dict(zip(names, _all_at_once(lambda name: _outage(services[name], deadline), names), strict=True))
+
+
+def _outage(url: str, deadline: float) -> str:
+    parts = urlsplit(url)
+    try:
+        if parts.scheme == "tcp":
+            tcp(parts.hostname or "", parts.port or 0, deadline)
+            return ""
+        found = of_code(get(url, deadline))
+    except Refused as error:
+        return error.message
+    return "" if found.status is Status.PASS else f"{url} answers with {found.reason}"
 
 
 def sightings(points: t.Mapping[str, t.Mapping[str, str]], deadline: float) -> list[Sighting]:

@@ -123,7 +123,7 @@ def _users(seen: Observation) -> Iterator[Reason]:
 
 
 def _application(seen: Observation) -> Iterator[Reason]:
-    """Yield a reason if the application is not ready, or if its host does not answer."""
+    """Yield a reason if the application is not ready, or if its host or an external service does not answer."""
     told = {(fact.name, fact.host): fact.status for fact in seen.facts if fact.source == "component"}
     hosts, signs = seen.at(APPLICATION), (("application_readiness", FAIL), (HOST, GONE))
     down = [host for host in hosts if any(told.get((name, host)) == status for name, status in signs)]
@@ -132,6 +132,8 @@ def _application(seen: Observation) -> Iterator[Reason]:
     elif down:
         left = f"{len(hosts) - len(down)} of {len(hosts)} hosts are left"
         yield SEV2, f"the application is not ready on {', '.join(down)}; {left}"
+    if cut_off := [host for host in hosts if told.get(("application_dependencies", host)) == FAIL]:
+        yield SEV2, f"an external service does not answer the application on {', '.join(cut_off)}"
 
 
 def _tells_nothing(host: str, seen: Observation) -> bool:

@@ -53,6 +53,17 @@ argument_specs:
         description: Web address that answers with status 200 while the service is ready for clients. The host itself asks it.
         type: str
         required: true
+      application_flags_url:
+        description: >-
+          Web address at which the service, or its flagd, resolves all feature flags (OpenFeature's protocol OFREP). The role waits
+          until the values there are those of application_flags. If it is empty, the values are not read back.
+        type: str
+        default: ""
+      application_flags_context:
+        description: >-
+          Attributes of the user for whom the feature flags are read back, for example an email address that a targeting rule matches.
+        type: dict
+        default: {}
       application_startup_url:
         description: Web address that answers with status 200 once the service has started. Empty for none.
         type: str
@@ -61,6 +72,12 @@ argument_specs:
         description: Web address that answers with status 200 while the service does not hang. Empty for none.
         type: str
         default: ""
+      application_dependencies:
+        description: >-
+          External services that the application needs, by name. Each value is a web address, or tcp://HOST:PORT. The health agent
+          checks them from each host of the application. The addresses must not contain secrets.
+        type: dict
+        default: {}
       application_users_url:
         description:
           - Web address to which users send their requests, for example of the load balancer or of GraphQL. During a drill, the observer

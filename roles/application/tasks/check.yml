@@ -35,3 +35,35 @@
           {%- set _ = found.append(one.item ~ ': ' ~ one.msg) -%}
           {%- endfor -%}
           {{ found }}
+
+- name: check | Read the feature flags back from the application
+  when: not ansible_check_mode and application_flags | length > 0 and application_flags_url | length > 0
+  vars:
+    __application_flags_wrong: >-
+      {{ lookup('ansible.builtin.file', application_flags)
+         | fraiseql.resilience.flags_differences(__application_flags_used.json | default(none), application_flags_context)
+         if __application_flags_used.status == 200 else [application_flags_url ~ ': ' ~ __application_flags_used.msg] }}
+  block:
+    - name: check | Wait until the application uses the values of its feature flags
+      ansible.builtin.uri:
+        url: "{{ application_flags_url }}"
+        method: POST
+        body: {context: "{{ application_flags_context }}"}
+        body_format: json
+        timeout: 5
+        use_proxy: false
+      register: __application_flags_used
+      failed_when: __application_flags_wrong | length > 0
+      until: __application_flags_used is succeeded or now().timestamp() > __application_awaited | float
+      retries: "{{ application_ready_seconds }}"
+      delay: 1
+
+  rescue:
+    - name: check | Report which feature flags the application does not use
+      fraiseql.resilience.require:
+        that: false
+        message: >-
+          {{ __application_unit }} on {{ inventory_hostname }} does not use its feature flags after {{ application_ready_seconds }} s:
+          {{ __application_flags_wrong | join('; ') }}
+        next_step: check that the service reads /etc/fraiseql-resilience/flags.json again after application_reload_command
+        changed: true

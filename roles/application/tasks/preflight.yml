@@ -22,6 +22,17 @@
     __application_elsewhere: >-
       {{ (application_files + application_secret_files) | map(attribute='dest') | reject('match', '/etc/(?!.*[.][.])') }}
 
+- name: preflight | Check the addresses of the external services
+  fraiseql.resilience.require:
+    that: __application_invalid | length == 0
+    message: "These addresses of application_dependencies are not valid: {{ __application_invalid | join(', ') }}"
+    possible: a web address or tcp://HOST:PORT, without a user or a password
+    kind: input
+  vars:
+    __application_invalid: >-
+      {{ application_dependencies | dict2items | rejectattr('value', 'match', '(https?://[^/@]+(/.*)?|tcp://[^/@]+:[0-9]+)$')
+         | map(attribute='key') }}
+
 - name: preflight | Check every feature flag
   fraiseql.resilience.require:
     that: __application_flags_problem | length == 0

@@ -24,6 +24,8 @@ gateway_server_login_retry_seconds: 0.1
 gateway_primary_port: 5000
 # Local TCP port on which HAProxy routes to the standbys.
 gateway_readonly_port: 5001
+# TCP port on which HAProxy routes HTTP requests to the ready hosts of the application, at gateway_listen_address. 0 for none.
+gateway_application_port: 0
 # TCP port of HAProxy's metrics, if resilience_monitoring is true.
 gateway_metrics_port: 8404
 # Address of HAProxy's ports for PgBouncer on the same host.

@@ -90,6 +90,11 @@ argument_specs:
         description: Local TCP port on which HAProxy routes to the standbys.
         type: int
         default: 5001
+      gateway_application_port:
+        description: >-
+          TCP port on which HAProxy routes HTTP requests to the ready hosts of the application, at gateway_listen_address. 0 for none.
+        type: int
+        default: 0
       gateway_metrics_port:
         description: TCP port of HAProxy's metrics, if resilience_monitoring is true.
         type: int

@@ -9,6 +9,19 @@ __gateway_members: >-
         'port': hostvars[host].resilience_postgresql_port | default(resilience_postgresql_port) | int}) -%}
   {%- endfor -%}
   {{ members }}
+# The hosts of the application that HAProxy routes to, with the parts of their readiness address.
+__gateway_applications: >-
+  {%- set found = [] -%}
+  {%- for host in groups[resilience_cluster] | intersect(groups[resilience_applications_group] | default([])) | sort
+        if gateway_application_port | int > 0 -%}
+  {%- set url = hostvars[host].application_readiness_url | default('') | urlsplit -%}
+  {%- set _ = found.append({
+        'name': host, 'address': hostvars[host].resilience_address | default(host), 'scheme': url.scheme, 'port': url.port or 80,
+        'path': (url.path or '/') ~ ('?' ~ url.query if url.query else '')}) -%}
+  {%- endfor -%}
+  {{ found }}
+# Users of the application have a limit of their own, so that they cannot take the connections that PgBouncer needs.
+__gateway_application_connections: 1000
 # Whether PgBouncer looks up SCRAM secrets in PostgreSQL. PgBouncer 1.18 (Debian 12) can do that only in the client's own database, whose
 # owner could forge the answer.
 __gateway_asks: "{{ ansible_facts['distribution_major_version'] | default('') != '12' }}"
@@ -37,6 +50,11 @@ __gateway_limits_wrong: >-
   {%- set limits = [
         [ports | unique | length == 4,
          'two of gateway_port, gateway_primary_port, gateway_readonly_port and gateway_metrics_port are the same'],
+        [gateway_application_port | int not in ports,
+         'gateway_application_port is %s, but the gateway already uses this port' | format(gateway_application_port)],
+        [gateway_application_port | int == 0 or __gateway_applications | map(attribute='scheme') | unique == ['http']
+         and __gateway_applications | map(attribute='path') | unique | length == 1,
+         'gateway_application_port needs hosts of the application whose application_readiness_url has http:// and the same path'],
         [gateway_check_timeout_ms | int >= 50,
          'gateway_check_timeout_ms is %s, so a busy primary would count as lost. Possible: 50 or more' | format(gateway_check_timeout_ms)],
         [gateway_query_wait_seconds | int >= 5,

@@ -54,7 +54,8 @@ __health_checks_application: >-
         'application_readiness': {'kind': 'http', 'url': application_readiness_url | default('')}}.items() if check.url -%}
   {%- set _ = found.update({name: check | combine({'deadline': 5, 'seconds': [2, 5]})}) -%}
   {%- endfor -%}
-  {{ found }}
+  {{ found | combine({'application_dependencies': {'kind': 'services', 'urls': application_dependencies}}
+                     if application_dependencies | default({}) else {}) }}
 __health_checks_member: >-
   {{ {'login': __health_session | combine({'host': resilience_address, 'port': resilience_postgresql_port | int}),
       'latency': {'kind': 'latency', 'baseline': __health_latencies ~ 'latency' if __health_latencies else ''},

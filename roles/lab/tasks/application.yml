@@ -34,3 +34,13 @@
     mode: "0644"
   become: "{{ lab_become }}"
   loop: "{{ lab_application_hosts }}"
+
+# host_up.sh starts this unit.
+- name: application | Install the external service of the application
+  ansible.builtin.copy:
+    src: rates.service
+    dest: "{{ lab_path }}/hosts/observer/rates.service"
+    owner: root
+    group: root
+    mode: "0644"
+  become: "{{ lab_become }}"

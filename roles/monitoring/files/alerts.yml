@@ -235,6 +235,17 @@ groups:
           description: The application does not run on this host, hangs, or cannot reach the database. Other hosts may still serve users.
           next: Read its journal on that host. Then start it with the runbook application_crashed.
           runbook_url: docs/alerts.md#applicationunwell
+      - alert: DependencyLost
+        expr: >-
+          sum by (cluster, dependency) (label_replace(
+          resilience_health_measure{job="health",component="application_dependencies",measure="lost"}, "dependency", "$1", "of", "(.*)")) > 0
+        for: 30s
+        labels: {severity: sev2, class: service}
+        annotations:
+          summary: The external service {{ $labels.dependency }} does not answer {{ $value }} of the application's hosts
+          description: Requests that need this service fail or wait. A restart of the application does not help.
+          next: Run the playbook detect. Then call the service's operator, as the runbook dependency_lost says.
+          runbook_url: docs/alerts.md#dependencylost
 
   # PostgreSQL on each member.
   - name: members

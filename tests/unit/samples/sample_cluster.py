@@ -69,6 +69,7 @@ CHECKS: dict[str, dict[str, t.Any]] = {
     },
     "application": {
         "memory": {"kind": "memory"},
+        "application_dependencies": {"kind": "services", "urls": {"rates": "http://rates/"}},
         "application_liveness": {"kind": "http", "url": "http://127.0.0.1:8080/health"},
         "application_readiness": {"kind": "http", "url": "http://127.0.0.1:8080/ready"},
     },

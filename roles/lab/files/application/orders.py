@@ -8,16 +8,22 @@ uvicorn orders:app --port 8080
 
 from __future__ import annotations
 
+import asyncio
 import os
+import signal
+import typing as t
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 
 import fraiseql
+import httpx
 from fastapi import FastAPI, Response
 from fraiseql.fastapi import FraiseQLConfig, create_fraiseql_app
 from fraiseql.fastapi.app import create_db_pool
 from fraiseql.fastapi.dependencies import get_db_pool, set_db_pool
 from graphql import GraphQLResolveInfo
+from openfeature.contrib.tools.flagd.core import FlagdCore
 
 #: Two servers may start at the same time, so one of them waits for the lock.
 SCHEMA = """
@@ -31,6 +37,14 @@ SELECT id, jsonb_build_object('id', id, 'article', article, 'amount', amount) AS
 config = FraiseQLConfig(
     database_url=os.environ["DATABASE_URL"], environment="production", auth_enabled=False, query_timeout=5
 )
+flags = FlagdCore()
+rates = httpx.AsyncClient(timeout=2, trust_env=False)
+#: The only feature flag, and the exchange rate while this flag is off.
+LIVE_RATE, FIXED_RATE = "live_rate", 1.0
+
+
+def load_flags() -> None:
+    flags.set_flags(Path(os.environ["FLAGS_FILE"]).read_text(encoding="utf-8"))
 
 
 @fraiseql.type(sql_source="v_order")
@@ -45,6 +59,14 @@ async def orders(info: GraphQLResolveInfo, limit: int = 10) -> list[Order]:
     return await info.context["db"].find("v_order", limit=limit)
 
 
+@fraiseql.query
+async def rate(info: GraphQLResolveInfo) -> float:
+    """The exchange rate, from an external service."""
+    if not flags.resolve_boolean_value(LIVE_RATE, False).value:
+        return FIXED_RATE
+    return float((await rates.get(os.environ["RATE_URL"])).text)
+
+
 @fraiseql.mutation
 async def create_order(info: GraphQLResolveInfo, article: str, amount: int) -> Order:
     async with info.context["db"].get_pool().connection() as connection:
@@ -57,6 +79,8 @@ async def create_order(info: GraphQLResolveInfo, article: str, amount: int) -> O
 
 @asynccontextmanager
 async def started(_app: FastAPI) -> AsyncIterator[None]:
+    load_flags()
+    asyncio.get_running_loop().add_signal_handler(signal.SIGHUP, load_flags)
     # FraiseQL's own pool prepares statements, but with PgBouncer the next transaction may run in another session.
     await get_db_pool().close()
     set_db_pool(await create_db_pool(config.database_url, kwargs={"prepare_threshold": None}, max_size=10, timeout=5))
@@ -65,7 +89,9 @@ async def started(_app: FastAPI) -> AsyncIterator[None]:
     yield
 
 
-app = create_fraiseql_app(types=[Order], queries=[orders], mutations=[create_order], config=config, lifespan=started)
+app = create_fraiseql_app(
+    types=[Order], queries=[orders, rate], mutations=[create_order], config=config, lifespan=started
+)
 
 
 @app.get("/ready")
@@ -74,3 +100,10 @@ async def ready() -> Response:
     async with get_db_pool().connection() as connection:
         await connection.execute("SELECT FROM v_order LIMIT 1")
     return Response()
+
+
+@app.post("/ofrep/v1/evaluate/flags")
+async def used_flags() -> dict[str, t.Any]:
+    """The value that this process uses. It is the same for all users."""
+    found = flags.resolve_boolean_value(LIVE_RATE, False)
+    return {"flags": [{"key": LIVE_RATE, "value": found.value, "reason": found.reason}]}

@@ -41,6 +41,16 @@ class Service(http.server.BaseHTTPRequestHandler):
         self.send_header("Content-Length", "0")
         self.end_headers()
 
+    def do_POST(self) -> None:
+        """The feature flag is on at /late from the second request on, and never elsewhere."""
+        self.rfile.read(int(self.headers["Content-Length"]))
+        value = self.path == "/late" and self.path in self.asked
+        self.asked.append(self.path)
+        self.send_response(200)
+        self.send_header("Content-Type", "application/json")
+        self.end_headers()
+        self.wfile.write(json.dumps({"flags": [{"key": "checkout", "value": value}]}).encode())
+
     def log_message(self, *_args: t.Any) -> None:
         pass
 
@@ -93,6 +103,7 @@ CASES: dict[str, tuple[dict[str, t.Any], str]] = {
     "elsewhere": ({"application_files": [{"dest": "/opt/shop.toml", "content": "x"}]}, "not in /etc: /opt/shop.toml"),
     "upwards": ({"application_files": [{"dest": "/etc/../opt/shop", "content": "x"}]}, "not in /etc: /etc/../opt/shop"),
     "inside": ({"application_files": [{"dest": "/etc/shop/shop.toml", "content": "x"}]}, ""),
+    "needs": ({"application_dependencies": {"a": "tcp://a:1", "b": "http://me:hidden@b/"}}, "are not valid: b."),
     "flags": ({"application_flags": "flags.json"}, "flag checkout: the default variant 'off' does not exist"),
 }
 
@@ -122,6 +133,18 @@ def test_an_application_that_does_not_answer_fails_with_the_next_command(tmp_pat
     said = run(tmp_path, "check.yml", {"orders": {"application_ready_seconds": 1}}).stdout
     assert "orders.service is not ready on orders after 1 s: http://127.0.0.1:1/ready: " in said
     assert "journalctl --lines 50 --unit orders.service" in said
+
+
+def test_the_role_waits_until_the_application_uses_its_feature_flags(tmp_path: Path, service: str) -> None:
+    (tmp_path / "flags.json").write_text(json.dumps(FLAGS).replace("off", "on"))
+    both = {"application_flags": "flags.json", "application_readiness_url": service}
+    hosts = {
+        name: {**both, "application_flags_url": f"{service}/{name}", "application_ready_seconds": seconds}
+        for name, seconds in (("late", 60), ("stale", 1))
+    }
+    said = run(tmp_path, "check.yml", hosts).stdout
+    assert "on stale does not use its feature flags after 1 s: flag checkout is false in the service, but true" in said
+    assert "fatal: [late]" not in said and Service.asked.count("/late") == 2
 
 
 def test_the_unit_runs_in_a_sandbox_and_gets_its_environment(site: t.Any) -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import contextlib
 import http.server
 import json
+import re
 import shutil
 import subprocess
 import threading
@@ -111,6 +112,18 @@ def test_the_agent_notices_each_way_to_fail(site: t.Any) -> None:
                 becomes(agent, "fail", "timed out")
             with Application(port):
                 becomes(agent, "pass", "HTTP 200")
+
+
+@needs_agent
+def test_the_agent_names_each_external_service_that_is_lost() -> None:
+    with Application(code=503) as service, local_port.reserved() as closed:
+        there = f"127.0.0.1:{service.port}"
+        urls = {"web": f"http://{there}/", "rates": f"http://{there}/ready", "mail": f"tcp://{there}"}
+        check = {"kind": "services", "urls": {**urls, "cache": f"tcp://127.0.0.1:{closed}"}, "every": 0.25}
+        host = {"service": "app-1", "member": None, "access": {"networks": ["127.0.0.0/8"]}}
+        with real_agent.agent_of({**host, "checks": {"needed": check}}) as agent:
+            until(lambda: set(re.findall(r"(?:^|; )(\w+): ", agent.component("needed")["reason"])), {"rates", "cache"})
+            assert agent.component("needed")["own"] == "fail"
 
 
 def firing(port: int) -> set[tuple[str, ...]]:

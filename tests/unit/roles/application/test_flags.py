@@ -10,6 +10,7 @@ import typing as t
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.filter.flags_differences import flags_differences
 from ansible_collections.fraiseql.resilience.plugins.filter.flags_problem import flags_problem
 
 GOOD: dict[str, t.Any] = {
@@ -73,3 +74,26 @@ def test_invalid_json_is_refused_with_its_line_and_flag() -> None:
 def test_a_flag_that_is_there_twice_is_refused() -> None:
     """Programs would silently use one of the two."""
     assert flags_problem('{"flags": {"a": {}, "b": {}, "b": {}}}') == "b occurs twice"
+
+
+@pytest.mark.parametrize(
+    ("state", "email", "used", "told"),
+    [
+        ("ENABLED", "a@example.com", {"search": False}, ""),
+        ("ENABLED", "a@example.org", {"search": True}, ""),
+        ("ENABLED", "a@example.org", {"search": False}, "flag search is false in the service, but true in the file"),
+        ("ENABLED", "", {}, "flag search is without a value in the service, but false in the file"),
+        ("DISABLED", "", {}, ""),
+        ("DISABLED", "", {"search": False}, "flag search is false in the service, but without a value in the file"),
+        ("DISABLED", "", {"old": 3}, "flag old is 3 in the service, but without a value in the file"),
+    ],
+)
+def test_the_values_of_a_service_are_compared(state: str, email: str, used: dict[str, t.Any], told: str) -> None:
+    text = json.dumps({"flags": {"search": {**GOOD, "state": state}}})
+    answer = {"flags": [{"key": name, "value": value} for name, value in used.items()]}
+    assert "".join(flags_differences(text, answer, {"email": email})) == told
+
+
+@pytest.mark.parametrize("answer", [None, {"flags": {}}, {"flags": ["search"]}])
+def test_an_answer_of_another_protocol_is_a_difference(answer: t.Any) -> None:
+    assert flags_differences('{"flags": {}}', answer, {})

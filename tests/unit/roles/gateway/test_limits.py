@@ -17,6 +17,7 @@ ROLE = Path(__file__).resolve().parents[4] / "roles/gateway"
 #: By changed variable: its value, and words of the reason. The role's defaults must be good.
 CASES: dict[str, tuple[t.Any, str]] = {
     "gateway_readonly_port": (5000, "are the same"),
+    "gateway_application_port": (8080, "needs hosts of the application"),
     "gateway_check_timeout_ms": (1, "a busy primary would count as lost"),
     "gateway_query_wait_seconds": (1, "clients would fail in a switchover"),
     "gateway_server_login_retry_seconds": (3600, "wait long for a new primary"),
@@ -28,17 +29,17 @@ CASES: dict[str, tuple[t.Any, str]] = {
 def test_limits_with_which_clients_would_fail_are_named(tmp_path: Path) -> None:
     known = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
     own = yaml.safe_load((ROLE / "vars/main.yml").read_text(encoding="utf-8"))
-    names = ("__gateway_members", "__gateway_count", "__gateway_max_connections", "__gateway_limits_wrong")
     shared = {
         "resilience_cluster": "all", "resilience_members_group": "members", "resilience_gateways_group": "gateways",
         "resilience_postgresql_port": 5432, "ansible_connection": "local", "ansible_python_interpreter": sys.executable,
+        "resilience_applications_group": "applications",
     }  # fmt: skip
     groups = {"members": {"hosts": {"pg-a1": {}}}, "gateways": {"hosts": {"gate": {}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": shared, "children": groups}}))
     write = {"ansible.builtin.copy": {"content": "{{ __gateway_limits_wrong | to_json }}", "dest": "{{ said }}"}}
     changes = {"defaults": {}, **{name: {name: value} for name, (value, _says) in CASES.items()}}
     play = {
-        "hosts": "gate", "gather_facts": False, "vars": known | {name: own[name] for name in names},
+        "hosts": "gate", "gather_facts": False, "vars": known | own,
         "tasks": [{**write, "vars": {**change, "said": f"{tmp_path}/{name}"}} for name, change in changes.items()],
     }  # fmt: skip
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))

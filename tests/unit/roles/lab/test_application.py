@@ -60,7 +60,7 @@ def test_a_lab_has_an_application_only_on_request(tmp_path: Path) -> None:
 @pytest.mark.skipif(not tls_server.PROGRAMS, reason="PostgreSQL is not installed")
 def test_the_application_reads_and_writes_orders(tmp_path: Path) -> None:
     groups = inventory(tmp_path, lab_application=True, lab_debian_release=RELEASE)
-    for host in groups["applications"]["hosts"]:
+    for host in ("observer", *groups["applications"]["hosts"]):
         (tmp_path / "lab/hosts" / host).mkdir(parents=True)
     run(
         tmp_path,
@@ -82,6 +82,7 @@ def test_the_application_reads_and_writes_orders(tmp_path: Path) -> None:
             "PYTHONPATH": own["application_environment"]["PYTHONPATH"].replace("/etc/lab-host", mounted),
             "PYTHONPYCACHEPREFIX": str(tmp_path / "cache"),
             "DATABASE_URL": url,
+            "FLAGS_FILE": own["application_flags"],
         }
         command = shlex.split(own["application_command"].replace("0.0.0.0", "127.0.0.1").replace("8080", str(port)))
         with (tmp_path / "log").open("w") as log:

@@ -158,6 +158,14 @@ alerts:
     labels: {cluster: orders, instance: pg-1, endpoint: readiness}
     says: The readiness check of the application on pg-1 has failed for 2m 5s
     missing: agent
+  DependencyLost:
+    interval: 5s
+    bad: {'resilience_health_measure{job="health",component="application_dependencies",measure="lost",of="rates",M}': 1}
+    good: {'resilience_health_measure{job="health",component="application_dependencies",measure="lost",of="rates",M}': 0}
+    at: 30s
+    labels: {cluster: orders, dependency: rates}
+    says: The external service rates does not answer 1 of the application's hosts
+    missing: agent
   PostgresDown:
     bad: {'pg_up{job="postgresql",M}': 0}
     good: {'pg_up{job="postgresql",M}': 1}

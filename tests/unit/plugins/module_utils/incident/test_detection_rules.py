@@ -346,6 +346,14 @@ def application_crashed(*hosts: str) -> Lab:
     return lab
 
 
+def dependency_lost(*consequences: str) -> Lab:
+    lab = Lab()
+    for host in ("app-a", "app-b"):
+        for name in ("application_dependencies", *consequences):
+            lab.fails(host, name, "HTTP 503")
+    return lab
+
+
 def split() -> Lab:
     lab = promoted_beside()
     two = "2 of 3 members serve as primary: pg-a1, pg-b1"
@@ -422,6 +430,8 @@ SCENARIOS: list[tuple[str, str, Lab]] = [
     ("gateway_down", "PgBouncer", gateway_closed("pgbouncer", "PgBouncer does not answer: Connection refused")),
     ("gateway_down", "HAProxy", gateway_closed("haproxy", "127.0.0.1:5000 does not answer: Connection refused")),
     ("agent_down", "", agent_stopped()),
+    ("dependency_lost", "with a ready application", dependency_lost()),
+    ("dependency_lost", "with an application that is not ready", dependency_lost("application_readiness")),
     ("application_crashed", "on one host", application_crashed("app-a")),
     ("application_crashed", "everywhere", application_crashed("app-a", "app-b")),
     ("application_crashed", "with its host", Lab().loses("app-a")),

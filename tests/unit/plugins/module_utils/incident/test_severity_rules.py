@@ -53,6 +53,7 @@ CASES: list[tuple[Lab, str | None, str]] = [
     ),
     (Lab().fires("ArchiveBehindObjective", "sev1"), "sev1", "alert ArchiveBehindObjective fires"),
     (Lab().fires("RepositoryFills", "sev3"), "sev3", "alert RepositoryFills fires"),
+    (Lab().fails("app-a", "application_dependencies", "rates: HTTP 503"), "sev2", "an external service does not"),
     (Lab().fails("app-a", "application_readiness", "HTTP 503"), "sev2", "not ready on app-a; 1 of 2 hosts are left"),
     (
         Lab().fails("app-a", "application_readiness", "HTTP 503").loses("app-b"),
