@@ -8,16 +8,21 @@
   changed_when: false
   when: is_gateway
 
+# After this time, the passwords that are still in use stay valid. The time must end the waits, because a task fails after its last retry.
+- name: passwords_used | Store in a variable until when clients may change their login
+  ansible.builtin.set_fact:
+    passwords_awaited: "{{ now().timestamp() + resilience_password_wait_seconds | default(60) | int }}"
+
 - name: passwords_used | Wait until no client of the gateway uses an earlier password
   ansible.builtin.command:
     argv: [/usr/local/lib/fraiseql-resilience/hold_clients.py, --look]
   register: gateway_seen
-  until: gateway_seen.rc == 0 and (gateway_seen.stdout | from_json).users | intersect(turn.earlier) | length == 0
-  retries: &retries "{{ resilience_password_wait_seconds | default(60) | int // 2 }}"
+  until: >-
+    now().timestamp() >= passwords_awaited | float
+    or gateway_seen.rc == 0 and (gateway_seen.stdout | from_json).users | intersect(turn.earlier) | length == 0
+  retries: &retries "{{ resilience_password_wait_seconds | default(60) | int + 1 }}"
   delay: 2
   changed_when: false
-  # After this time, the passwords that are still in use stay valid.
-  failed_when: gateway_seen.rc != 0
   when: is_gateway
 
 - name: passwords_used | Wait until no session of the member uses an earlier password
@@ -34,11 +39,12 @@
       - --command=SELECT DISTINCT usename FROM pg_stat_activity WHERE usename IS NOT NULL
     chdir: /
   register: member_seen
-  until: member_seen.rc == 0 and member_seen.stdout_lines | intersect(turn.earlier) | length == 0
+  until: >-
+    now().timestamp() >= passwords_awaited | float
+    or member_seen.rc == 0 and member_seen.stdout_lines | intersect(turn.earlier) | length == 0
   retries: *retries
   delay: 2
   changed_when: false
-  failed_when: member_seen.rc != 0
   when: is_member
 
 - name: passwords_used | Store in a variable which earlier login roles are in use

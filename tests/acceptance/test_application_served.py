@@ -10,6 +10,7 @@ import typing as t
 from pathlib import Path
 
 import pytest
+import yaml
 from lab_hosts import TOP, Lab
 
 SECONDS = 1200
@@ -61,3 +62,18 @@ def test_a_flag_stays_only_if_the_application_uses_it(application_lab: Lab, tmp_
         lab.said("observer", "systemctl start rates")
     assert processes() == before
     assert "application_flags" in report(tmp_path)["details"]["inventory_origin"]["extra_variables"]
+
+
+def test_the_application_gets_a_new_password_while_users_are_served(application_lab: Lab, tmp_path: Path) -> None:
+    lab = application_lab
+    groups = yaml.safe_load((lab.directory / "inventory.yml").read_text(encoding="utf-8"))["all"]["children"]
+    environment = groups["applications"]["vars"]["application_environment"]
+    environment["DATABASE_URL"] = "postgresql://orders_b:second-of-orders@" + environment["DATABASE_URL"].split("@")[1]
+    user = {"name": "orders", "password": "second-of-orders", "password_generation": 2}
+    given = json.dumps({"gateway_users": [user], "application_environment": environment})
+    played = lab.play("rotate_passwords", tmp_path, "-e", given, seconds=SECONDS)
+    assert played.rc == 0, played.said
+    assert lab.value(lab.primary, "SELECT rolcanlogin FROM pg_roles WHERE rolname = 'orders'") == "f"
+    [users] = report(tmp_path)["api"]
+    # One request may be on its way when each of the two hosts restarts.
+    assert users["answered_at_end"] and users["failed_requests"] <= 2, users

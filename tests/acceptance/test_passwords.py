@@ -21,7 +21,7 @@ SECONDS = 1800
 #: The role of an application, with its first and its second password.
 SHOP, FIRST, SECOND = "shop", "first-of-shop", "second-of-shop"
 #: An application that stays connected to the gateway.
-STAYS = "systemd-run --quiet --collect --unit=%s --setenv=PGPASSWORD=%s psql -d %s -c 'SELECT pg_sleep(3600)'"
+STAYS = "systemd-run --quiet --collect --unit=%s --setenv=PGPASSWORD=%s psql -d %s -c 'SELECT' -c '\\! sleep 3600'"
 
 
 def accepts(lab: Lab, **login: str) -> bool:
@@ -92,7 +92,7 @@ def test_the_password_of_a_connected_application_stays_valid(lab: Lab, tmp_path:
         observer, STAYS, "old-shop", FIRST, f"host={gateway} port=6432 user={SHOP} dbname=postgres sslmode=require"
     )
     try:
-        played = rotate(lab, tmp_path, "-e", known)
+        played = rotate(lab, tmp_path, "-e", known, password_wait_seconds=5)
         assert played.rc != 0 and f"clients still log in as {SHOP}, " in played.said, played.said
         assert accepts(lab, user=SHOP, password=FIRST, dbname="postgres")
         assert accepts(lab, user=f"{SHOP}_b", password=SECOND, dbname="postgres")

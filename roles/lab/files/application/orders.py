@@ -60,7 +60,7 @@ async def orders(info: GraphQLResolveInfo, limit: int = 10) -> list[Order]:
 
 
 @fraiseql.query
-async def rate(info: GraphQLResolveInfo) -> float:
+async def rate(info: GraphQLResolveInfo) -> float:  # noqa: ARG001 - FraiseQL passes it to every query
     """The exchange rate, from an external service."""
     if not flags.resolve_boolean_value(LIVE_RATE, False).value:
         return FIXED_RATE
