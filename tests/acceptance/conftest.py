@@ -80,7 +80,7 @@ def lab() -> t.Iterator[Lab]:
 @pytest.fixture(scope="module")
 def application_lab() -> t.Iterator[Lab]:
     """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
-    own = {"lab_name": "application", "lab_subnet": "198.18.48.0/20", "lab_directory": str(FOLDER / "application")}
+    own = {"lab_name": "application", "lab_subnet": "198.19.176.0/20", "lab_directory": str(FOLDER / "application")}
     yield from created({**LAB, **own, "lab_application": True})
 
 
