@@ -21,8 +21,10 @@ import local_port
 import pytest
 import real_agent
 import yaml
+from local_play import played
 
 ALERTS = Path(__file__).resolve().parents[4] / "roles/monitoring/files/alerts.yml"
+NEEDED = "application_dependencies"
 CHECKS = {"application_readiness", "application_liveness"}
 
 needs_agent = pytest.mark.skipif(bool(real_agent.why_not()), reason=str(real_agent.why_not()))
@@ -115,15 +117,28 @@ def test_the_agent_notices_each_way_to_fail(site: t.Any) -> None:
 
 
 @needs_agent
-def test_the_agent_names_each_external_service_that_is_lost() -> None:
+def test_agent_and_runbook_name_each_external_service_that_is_lost(tmp_path: Path) -> None:
     with Application(code=503) as service, local_port.reserved() as closed:
         there = f"127.0.0.1:{service.port}"
         urls = {"web": f"http://{there}/", "rates": f"http://{there}/ready", "mail": f"tcp://{there}"}
         check = {"kind": "services", "urls": {**urls, "cache": f"tcp://127.0.0.1:{closed}"}, "every": 0.25}
         host = {"service": "app-1", "member": None, "access": {"networks": ["127.0.0.0/8"]}}
-        with real_agent.agent_of({**host, "checks": {"needed": check}}) as agent:
-            until(lambda: set(re.findall(r"(?:^|; )(\w+): ", agent.component("needed")["reason"])), {"rates", "cache"})
-            assert agent.component("needed")["own"] == "fail"
+        checks = {NEEDED: check, "application_readiness": {"kind": "http", "url": urls["web"], "deadline": 30}}
+        with real_agent.agent_of({**host, "checks": checks}) as agent:
+            until(lambda: set(re.findall(r"(?:^|; )(\w+): ", agent.component(NEEDED)["reason"])), {"rates", "cache"})
+            assert "failed passed unknown unknown" in verdicts(tmp_path, agent.port, closed)
+
+
+def verdicts(folder: Path, *ports: int) -> str:
+    """Let the runbook dependency_lost ask the agents at these ports. Its output has two verdicts for each agent."""
+    hosts = {f"app-{at}": {"resilience_address": "127.0.0.1", "health_port": port} for at, port in enumerate(ports)}
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"resilience_applications_shop": {"hosts": hosts}}))
+    tasks = [
+        {"ansible.builtin.include_tasks": str(ALERTS.parents[3] / "playbooks/runbooks/dependency_lost/tasks/look.yml")},
+        {"ansible.builtin.debug": {"msg": "{{ dependency_checks | map(attribute='verdict') | join(' ') }}"}},
+    ]
+    (folder / "play.yml").write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
+    return played(folder, "play.yml", "-e", "resilience_cluster=shop within=0").stdout
 
 
 def firing(port: int) -> set[tuple[str, ...]]:

@@ -10,6 +10,7 @@ import importlib.util
 import os
 import re
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
@@ -32,6 +33,11 @@ class Agent(http.server.BaseHTTPRequestHandler):
 
     def do_OPTIONS(self) -> None:
         self.send_response(200 if self.path == "/primary" else 503)
+        self.end_headers()
+
+    def do_GET(self) -> None:
+        """Answer as a host of the application."""
+        self.send_response(200 if self.path in ("/ready?all=1", "/orders") else 404)
         self.end_headers()
 
     def log_message(self, *_given: t.Any) -> None:
@@ -97,3 +103,27 @@ def test_a_configuration_that_loses_the_primary_is_refused(
     assert "does not have the address 192.0.2.1" in tried(elsewhere, current).stderr
     # A new gateway has no clients yet, and its members may not run.
     assert tried(wrong, current).returncode == 0
+
+
+def test_requests_reach_the_application_while_one_of_its_hosts_is_down(site: t.Any, program: t.Any, port: int) -> None:
+    for name, own in (("app-1", 1), ("app-2", port)):
+        url = f"http://127.0.0.1:{own}/ready?all=1"
+        site.hosts[name] = {"resilience_region": "a", "application_readiness_url": url}
+    site.groups["applications"] = ["app-1", "app-2"]
+    site.everywhere["gateway_application_port"] = 8080
+    text = site.rendered("gateway")[GATE]["/etc/haproxy/haproxy.cfg"]
+    with program.beside(re.sub(r"(\tserver \S+ )\S+:", r"\g<1>127.0.0.1:", text), HAPROXY) as stats:
+        end = time.monotonic() + SECONDS
+        while not program.members(stats) or not re.search("app-2,.*L7OK", answer(stats, "show stat\n")):
+            assert time.monotonic() < end, text
+            time.sleep(0.1)
+        front = stats.with_name(str(program.BIND.findall(text).index("*:8080")))
+        assert {answer(front, "GET /orders HTTP/1.0\r\n\r\n").split()[1] for _ in range(4)} == {"200"}
+
+
+def answer(path: Path, request: str) -> str:
+    with socket.socket(socket.AF_UNIX) as asked:
+        asked.settimeout(SECONDS)
+        asked.connect(str(path))
+        asked.sendall(request.encode())
+        return b"".join(iter(lambda: asked.recv(65536), b"")).decode()

@@ -9,6 +9,8 @@ import json
 import os
 import platform
 import shlex
+import shutil
+import signal
 import subprocess
 import sys
 import time
@@ -22,6 +24,8 @@ import pytest
 import tls_server
 import yaml
 from local_play import played
+
+from ansible_collections.fraiseql.resilience.plugins.filter.flags_differences import flags_differences
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/lab"
 RELEASE = platform.freedesktop_os_release().get("VERSION_CODENAME", "")
@@ -69,6 +73,7 @@ def test_the_application_reads_and_writes_orders(tmp_path: Path) -> None:
     )
     own = groups["applications"]["vars"]
     [role] = groups["lab"]["vars"]["postgresql_application_roles"]
+    flags = Path(shutil.copy(own["application_flags"], tmp_path))
     mounted = str(tmp_path / "lab/hosts/store-b")
     with tls_server.server() as server, local_port.reserved() as port:
         server.sql(f"CREATE ROLE {role['name']} LOGIN PASSWORD 'ink'")
@@ -82,7 +87,8 @@ def test_the_application_reads_and_writes_orders(tmp_path: Path) -> None:
             "PYTHONPATH": own["application_environment"]["PYTHONPATH"].replace("/etc/lab-host", mounted),
             "PYTHONPYCACHEPREFIX": str(tmp_path / "cache"),
             "DATABASE_URL": url,
-            "FLAGS_FILE": own["application_flags"],
+            "FLAGS_FILE": str(flags),
+            "RATE_URL": "http://127.0.0.1:1/",
         }
         command = shlex.split(own["application_command"].replace("0.0.0.0", "127.0.0.1").replace("8080", str(port)))
         with (tmp_path / "log").open("w") as log:
@@ -98,6 +104,13 @@ def test_the_application_reads_and_writes_orders(tmp_path: Path) -> None:
             assert made == {"createOrder": {"id": 1, "article": "pen"}}
             [order] = asked(port, "{ orders { article amount } }")["orders"]
             assert (order["article"], order["amount"]) == ("pen", 3)
+            assert "errors" in posted(port, "/graphql", own["application_users_body"])
+            flags.write_text(flags.read_text().replace('"defaultVariant": "on"', '"defaultVariant": "off"'))
+            program.send_signal(signal.SIGHUP)
+            end = time.monotonic() + 60
+            while flags_differences(flags.read_text(), posted(port, "/ofrep/v1/evaluate/flags", {}), {}):
+                assert time.monotonic() < end
+            assert asked(port, own["application_users_body"]["query"])["rate"] == 1.0
             server.sql("ALTER TABLE orders RENAME TO gone; DROP VIEW v_order", role["database"])
             assert not answers(ready)
         finally:
@@ -114,7 +127,11 @@ def answers(url: str) -> bool:
 
 
 def asked(port: int, query: str) -> t.Any:
-    body = json.dumps({"query": query}).encode()
-    request = urllib.request.Request(f"http://127.0.0.1:{port}/graphql", body, {"Content-Type": "application/json"})
+    return posted(port, "/graphql", {"query": query})["data"]
+
+
+def posted(port: int, path: str, content: t.Any) -> t.Any:
+    body = json.dumps(content).encode()
+    request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", body, {"Content-Type": "application/json"})
     with urllib.request.urlopen(request, timeout=30) as answer:
-        return json.load(answer)["data"]
+        return json.load(answer)
