@@ -60,8 +60,10 @@ async def orders(info: GraphQLResolveInfo, limit: int = 10) -> list[Order]:
 
 
 @fraiseql.query
-async def rate(info: GraphQLResolveInfo) -> float:  # noqa: ARG001 - FraiseQL passes it to every query
-    """The exchange rate, from an external service."""
+async def rate(info: GraphQLResolveInfo) -> float:
+    """The exchange rate, from an external service. Drills measure this query, so it also needs the database."""
+    # FraiseQL drops other fields beside orders, so one request cannot ask for both.
+    await info.context["db"].find("v_order", limit=1)
     if not flags.resolve_boolean_value(LIVE_RATE, False).value:
         return FIXED_RATE
     return float((await rates.get(os.environ["RATE_URL"])).text)
