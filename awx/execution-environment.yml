@@ -13,9 +13,15 @@ dependencies:
   ansible_runner:
     package_pip: ansible-runner>=2.4
   galaxy: collections/requirements.yml
-  system:
-    - openssh-client [platform:dpkg]
+  exclude:
+    all_from_collections:
+      - community.crypto
 additional_build_steps:
   prepend_base:
-    - RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip git openssh-client
-    - ENV PIP_BREAK_SYSTEM_PACKAGES=1
+    - RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip openssh-client && apt-get clean
+      && rm -rf /var/lib/apt/lists/*
+    - ENV LANG=C.UTF-8
+  append_builder:
+    - RUN rm -rf /output/wheels/*
+  append_final:
+    - ENV ANSIBLE_PIPELINING=true ANSIBLE_CALLBACKS_ENABLED=fraiseql.resilience.recovery_clock

@@ -13,6 +13,8 @@
   vars:
     ansible_become: false
     ansible_connection: local
+    # The system log is no place for tokens.
+    ansible_no_target_syslog: true
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     api: "{{ aap_hostname }}{{ lookup('ansible.builtin.env', 'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX') | default('/api/', true) }}v2"
     needed_playbooks: "{{ controller_templates | map(attribute='playbook') | unique }}"
@@ -36,17 +38,51 @@
                  resilience_awx_project, resilience_awx_token, resilience_cluster, resilience_evidence_key]
         missing: "{{ needed | zip(query('ansible.builtin.vars', *needed, default='')) | rejectattr(1) | map(attribute=0) }}"
 
+    - name: Check that resilience_evidence_key is a private key
+      fraiseql.resilience.require:
+        that: key is file and 'PRIVATE KEY' in lookup('ansible.builtin.file', key)
+        message: "{{ key }} (resilience_evidence_key) is not a file with a private key, so jobs could not sign their evidence"
+        next_step: create a key as in docs/evidence.md, or correct resilience_evidence_key. Then run this command again
+      vars:
+        key: "{{ resilience_evidence_key | expanduser | realpath }}"
+
     - name: Find the project in AWX
       ansible.builtin.uri:
         url: "{{ api }}/projects/?name={{ resilience_awx_project | urlencode }}"
-        status_code: [200, 401, 403]
+        status_code: [-1, 200, 401, 403, 404]
       register: projects
+      check_mode: false
+
+    - name: Check that the API of AWX answers
+      fraiseql.resilience.require:
+        that: projects.status not in [-1, 404]
+        message: "The API of AWX does not answer at {{ api }}: {{ projects.msg }}"
+        next_step: >-
+          correct aap_hostname, then run this command again. Behind the gateway of Ansible Automation Platform, set the environment variable
+          CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX to /api/controller/
 
     - name: Check that AWX accepts the token
       fraiseql.resilience.require:
         that: projects.status == 200
         message: "{{ aap_hostname }} refuses the token in aap_token (HTTP {{ projects.status }}): it is wrong, or it expired"
         next_step: create a token in AWX (your user, Tokens, scope Write), set aap_token to it, and run this command again
+
+    # Otherwise, the first approved failover would find out that this token is wrong.
+    - name: Try the token with which jobs read approvals
+      ansible.builtin.uri:
+        url: "{{ api }}/workflow_approvals/?page_size=1"
+        headers: {Authorization: "Bearer {{ resilience_awx_token }}"}
+        status_code: [200, 401, 403]
+      register: approvals
+      check_mode: false
+
+    - name: Check that AWX accepts the token with which jobs read approvals
+      fraiseql.resilience.require:
+        that: approvals.status == 200
+        message: "{{ aap_hostname }} refuses the token in resilience_awx_token (HTTP {{ approvals.status }}): it is wrong, or it expired"
+        next_step: >-
+          create a token of a system auditor in AWX (scope Read), set resilience_awx_token to it, and run this command again with
+          -e resilience_awx_update_secrets=true
 
     - name: Check that AWX has the project
       fraiseql.resilience.require:
@@ -58,6 +94,7 @@
       ansible.builtin.uri:
         url: "{{ api }}/projects/{{ projects.json.results[0].id }}/playbooks/"
       register: playbooks
+      check_mode: false
 
     - name: Check that the project has the playbooks of this collection
       fraiseql.resilience.require:
@@ -122,6 +159,7 @@
         name: "{{ item.name }}"
         description: "{{ item.description }}"
         organization: "{{ item.organization }}"
+        allow_simultaneous: "{{ item.allow_simultaneous }}"
         survey_enabled: "{{ item.survey_enabled }}"
         survey_spec: "{{ item.survey_spec }}"
       loop: "{{ controller_workflows }}"

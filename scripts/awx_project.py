@@ -32,7 +32,7 @@ Plain = dict[str, t.Any]
 class Question:
     """A question of a survey.
 
-    ``option``: the module and its option that get the answer, and that name the choices. ``without``: a choice that the
+    ``option``: the module and its option that get the answer, and that name the choices. ``without``: choices that the
     playbook does not offer.
     """
 
@@ -42,7 +42,7 @@ class Question:
     default: str = ""
     required: bool = False
     kind: str = "text"
-    without: str = ""
+    without: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -73,7 +73,7 @@ QUESTIONS: t.Final = {
         required=True,
     ),
     "resilience_restore_type": Question(
-        "Kind of target", "default is the newest state", ("pgbackrest_restore", "type"), "default", without="standby"
+        "Kind of target", "default is the newest state", ("pgbackrest_restore", "type"), "default", without=("standby",)
     ),
     "resilience_restore_target": Question("Target", "Such as 2026-11-23 09:41:00+00. Empty for the kind default"),
     "resilience_repository_before": Question(
@@ -87,7 +87,9 @@ QUESTIONS: t.Final = {
     "resilience_backup_repo": Question("Number of the repository", "Empty: repository 1", kind="integer"),
     "resilience_report_month": Question("Month", "Such as 2026-11. Empty: the last 30 days"),
     "resilience_alert": Question("Alert", "Needed if several alerts fire"),
-    "resilience_incident_state": Question("What to do", "", ("incident", "state"), "shown"),
+    "resilience_incident_state": Question(
+        "What to do", "", ("incident", "state"), "shown", without=("collected", "told")
+    ),
     "resilience_severity": Question("Severity", "Needed to open an incident", ("incident", "severity")),
     "resilience_incident_summary": Question("Summary", "What users notice"),
     "resilience_incident_note": Question("Note", "A line for the incident's timeline"),
@@ -187,13 +189,21 @@ EXECUTION_ENVIRONMENT: t.Final = {
         "ansible_core": {"package_pip": "ansible-core>=2.19,<2.22"},
         "ansible_runner": {"package_pip": "ansible-runner>=2.4"},
         "galaxy": "collections/requirements.yml",
-        "system": ["openssh-client [platform:dpkg]"],
+        # Only the lab uses this collection, and only with the Python package cryptography, which ansible-core brings.
+        "exclude": {"all_from_collections": ["community.crypto"]},
     },
     "additional_build_steps": {
         "prepend_base": [
-            "RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip git openssh-client",
-            "ENV PIP_BREAK_SYSTEM_PACKAGES=1",
-        ]
+            (
+                "RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip openssh-client"
+                " && apt-get clean && rm -rf /var/lib/apt/lists/*"
+            ),
+            "ENV LANG=C.UTF-8",
+        ],
+        # Otherwise, pip's downloads stay in a layer of the image.
+        "append_builder": ["RUN rm -rf /output/wheels/*"],
+        # As in this repository's ansible.cfg. Without pipelining, each task of a recovery takes several round trips.
+        "append_final": ["ENV ANSIBLE_PIPELINING=true ANSIBLE_CALLBACKS_ENABLED=fraiseql.resilience.recovery_clock"],
     },
 }
 
@@ -308,6 +318,8 @@ def workflow(job: Job) -> Plain:
         "name": job.title,
         "description": purpose(job.playbook),
         "organization": ORGANIZATION,
+        # Otherwise, a workflow that waits for its approval would block the same operation on all other clusters.
+        "allow_simultaneous": True,
         "survey_enabled": True,
         "survey_spec": survey(("resilience_cluster", "resilience_confirm", *job.questions)),
         "simplified_workflow_nodes": nodes,
@@ -330,7 +342,7 @@ def asked(variable: str, question: Question) -> Plain:
         "min": 0,
         "max": 1024,
         "default": question.default,
-        "choices": [one for one in choices if one != question.without],
+        "choices": [one for one in choices if one not in question.without],
     }
 
 

@@ -157,9 +157,7 @@ controller_templates:
             - shown
             - opened
             - noted
-            - collected
             - closed
-            - told
         - question_name: Severity
           question_description: Needed to open an incident
           required: false
@@ -1218,6 +1216,7 @@ controller_workflows:
   - name: 'Resilience: switchover'
     description: 'Planned switchover: clients wait at the gateway for a moment, and none of their transactions fails.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1269,6 +1268,7 @@ controller_workflows:
   - name: 'Resilience: failover'
     description: 'Failover: the primary is lost.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1320,6 +1320,7 @@ controller_workflows:
   - name: 'Resilience: failover of a lost region'
     description: 'Failover: the primary is lost.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1387,6 +1388,7 @@ controller_workflows:
   - name: 'Resilience: rejoin'
     description: 'Rejoin: make every member a streaming standby of the primary again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1430,6 +1432,7 @@ controller_workflows:
     description: 'Failback: after a lost region has returned, make its members follow again, and switch the primary back to
       it without a failed transaction.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1472,6 +1475,7 @@ controller_workflows:
   - name: 'Resilience: restore'
     description: Restore the whole cluster to a point in time, or to the newest state in the repositories.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1545,6 +1549,7 @@ controller_workflows:
   - name: 'Resilience: restore commit'
     description: Remove the old data that the playbook restore kept.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1594,6 +1599,7 @@ controller_workflows:
   - name: 'Resilience: configure'
     description: Change the configuration of a cluster.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1637,6 +1643,7 @@ controller_workflows:
     description: Restore the objects of the second repository from their earlier versions, after an attacker has overwritten
       or deleted them.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1688,6 +1695,7 @@ controller_workflows:
   - name: 'Resilience: rotate certificates'
     description: Install new certificates, and a new certificate authority if there is one.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1730,6 +1738,7 @@ controller_workflows:
   - name: 'Resilience: rotate passwords'
     description: Change passwords while clients write.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1772,6 +1781,7 @@ controller_workflows:
   - name: 'Resilience: rotate repository key'
     description: Start to encrypt the repositories with a new key.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1814,6 +1824,7 @@ controller_workflows:
   - name: 'Resilience: retire repository key'
     description: Delete the repositories of an earlier encryption key when they are no longer needed.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''
@@ -1873,6 +1884,7 @@ controller_workflows:
     description: 'Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and
       the result is judged.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
     survey_enabled: true
     survey_spec:
       name: ''

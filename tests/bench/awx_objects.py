@@ -37,6 +37,7 @@ NAMED = ("organization", "project", "inventory", "execution_environment", "unifi
 UNREAD = ("inputs", "update_secrets", "simplified_workflow_nodes", "approval_node")
 ENDPOINTS = {
     "controller_execution_environments": "execution_environments",
+    "controller_credential_types": "credential_types",
     "controller_credentials": "credentials",
     "controller_templates": "job_templates",
     "controller_workflows": "workflow_job_templates",
@@ -147,6 +148,8 @@ def value_of(field: str, found: Plain, api: Api) -> t.Any:
         return sorted(one["name"] for one in found["summary_fields"]["credentials"])
     if field == "success_nodes":
         return sorted(api.get(f"workflow_job_template_nodes/{one}/")["identifier"] for one in found["success_nodes"])
+    if field == "injectors":
+        return json.loads(json.dumps(found[field]).replace("{{", "{  {"))
     if field == "survey_spec":
         return api.get(found["related"]["survey_spec"])
     return json.loads(found[field]) if field == "extra_vars" else found[field]

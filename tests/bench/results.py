@@ -205,6 +205,8 @@ FIGURES = (
            limit(0)),
     Figure("awx_objects", "objects", "objects that were read back from AWX and equal the data file",
            limit(40), least=True),
+    Figure("ee_size_mb", "MB", "execution environment for AWX, on the lab's base image: all layers, not compressed",
+           limit(400)),
     Figure("site_pages_browser", "pages",
            "documentation site: pages that Chromium opens without an error, a broken link or a request to another host",
            times(1, 0), "all pages", least=True),

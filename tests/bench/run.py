@@ -31,6 +31,7 @@ import backup_tps
 import bad_changes
 import ci
 import continuity_plans
+import execution_environment
 import exposure
 import fired
 import first_response
@@ -135,6 +136,7 @@ MEASUREMENTS = {
     "contradictions": Measurement(ours=continuity_plans.found, reference=continuity_plans.total, rounds=1, here=True),
     "linter": Measurement(ours=linter.found, reference=linter.total, rounds=1, here=True),
     "awx_objects": Measurement(ours=awx_objects.changed, rounds=1, here=True),
+    "ee_size": Measurement(ours=execution_environment.size, rounds=1),
     "exposure": Measurement(ours=exposure.most, rounds=1, here=True),
     "drill_series_slow": Measurement(ours=slow_series.passed, rounds=3, here=True),
     "advice": Measurement(ours=on_lab.advice_followed, reference=on_lab.all_advised, rounds=1, here=True),

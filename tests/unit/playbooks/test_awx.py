@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from evidence_folders import make_key
 from local_play import played
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
@@ -101,6 +102,9 @@ class AwxAnswers(http.server.BaseHTTPRequestHandler):
     [
         ({"aap_token": ""}, "These variables for AWX are not set: aap_token"),
         ({"aap_token": "expired"}, "refuses the token in aap_token (HTTP 401): it is wrong, or it expired"),
+        ({"resilience_awx_token": "expired"}, "refuses the token in resilience_awx_token (HTTP 401)"),
+        ({"resilience_evidence_key": "key.pub"}, "(resilience_evidence_key) is not a file with a private key"),
+        ({"aap_hostname": "http://127.0.0.1:0"}, "The API of AWX does not answer at http://127.0.0.1:0/api/v2"),
         ({"resilience_awx_project": "Typo"}, "AWX has no project Typo that the owner of the token can see"),
         ({}, "The project Our databases lacks acknowledge.yml, availability_report.yml"),
     ],
@@ -114,12 +118,12 @@ def test_the_playbook_awx_names_what_is_wrong(tmp_path: Path, given: dict[str, s
         "resilience_awx_image": "registry.example.org/resilience",
         "resilience_awx_inventory": "Ours",
         "resilience_awx_project": "Our databases",
-        "resilience_awx_token": "read",
+        "resilience_awx_token": "right",
         "resilience_cluster": "orders",
-        "resilience_evidence_key": "key",
+        "resilience_evidence_key": str(make_key(tmp_path / "key")),
     }
     (tmp_path / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}")
-    ended = played(tmp_path, "fraiseql.resilience.awx", "-e", json.dumps({**usual, **given}))
+    ended = played(tmp_path, "fraiseql.resilience.awx", "--check", "-e", json.dumps({**usual, **given}))
     awx.shutdown()
     awx.server_close()
     assert ended.returncode != 0
