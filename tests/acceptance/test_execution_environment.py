@@ -78,10 +78,9 @@ def test_the_evidence_of_verify_outlives_its_job(lab: Lab) -> None:
     operate(lab, "verify")
 
 
-def test_status_knows_the_drill_of_an_earlier_job(lab: Lab) -> None:
-    operate(lab, "drill", resilience_confirm="lab", resilience_scenario="planned_switchover")
+def test_a_job_passes_the_status_on(lab: Lab) -> None:
     status = job(lab, "status.yml")["resilience_status"]
-    assert reports(lab, "drill")[-1]["ended_utc"][:19] in json.dumps(status)
+    assert (status["verdict"], status["primary"]) == ("passed", lab.primary)
 
 
 def test_a_job_fails_over(lab: Lab, bench: Bench) -> None:
