@@ -34,23 +34,21 @@ def job(lab: Lab, playbook: str, **answers: str) -> dict[str, t.Any]:
     surveys = [one["survey_spec"]["spec"] for one in templates if one["playbook"] == playbook]
     empty = {question["variable"]: "" for survey in surveys for question in survey}
     directory = lab.directory.resolve()
-    # The job must open its own connections.
-    sockets = Path(lab.variable("observer", "ansible_ssh_args").partition("ControlPath=")[2].split()[0]).parent
+    # The job must open its own connections. Of two values, ssh takes the first.
+    ssh = f"-o ControlPath=/tmp/%C {lab.variable('observer', 'ansible_ssh_args')}"
     with tempfile.TemporaryDirectory(prefix="job-") as folder:
         shutil.copytree(TOP / "awx", Path(folder, "project"))
         ended = ansible_runner.run(
             private_data_dir=folder,
             playbook=playbook,
             cmdline=f"--inventory={directory}/inventory.yml",
-            extravars={**empty, "resilience_cluster": "lab", **answers},
+            extravars={**empty, "resilience_cluster": "lab", "ansible_ssh_args": ssh, **answers},
             envvars=image.podman_settings(lab),
             process_isolation=True,
             container_image=image.IMAGE,
-            container_options=[
-                "--user=root", "--network=host", f"--volume={directory}:{directory}:ro", f"--tmpfs={sockets}",
-            ],
+            container_options=["--user=root", "--network=host", f"--volume={directory}:{directory}:ro"],
             timeout=PLAY_SECONDS,
-        )  # fmt: skip
+        )
         assert ended.status == "successful"
         [last] = [event for event in ended.events if event["event"] == "playbook_on_stats"]
     return dict(last["event_data"]["artifact_data"])
