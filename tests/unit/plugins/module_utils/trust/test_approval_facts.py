@@ -3,13 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Requests to AWX.
 
-A simulated server with its own certificate returns answers in the documented format, because AWX cannot run here. The
-test of the action approval checks real signatures.
+A simulated server with its own certificate returns answers in the documented format. One test uses recorded answers of
+AWX 24.6.1, without their links and the job's environment. The test of the action approval checks real signatures.
 """
 
 from __future__ import annotations
 
 import copy
+import json
 import typing as t
 from datetime import datetime, timezone
 from pathlib import Path
@@ -132,3 +133,12 @@ def test_a_job_outside_of_a_running_workflow_has_no_approval(awx: t.Any, job: st
         InputError, match="this job does not belong to a running AWX workflow, so it has no approval node"
     ):
         approval_facts.workflow(job, controller(awx).ask)
+
+
+def test_requester_approver_and_plan_are_found_in_the_answers_of_a_real_awx() -> None:
+    answers = json.loads((Path(__file__).parent / "fixtures" / "awx-24.6.1.json").read_text(encoding="utf-8"))
+    found = approval_facts.workflow("14", answers.__getitem__)
+    assert found.requester == "anna"
+    assert [(node.status, node.approver) for node in found.nodes] == [("successful", "ben")]
+    assert found.variables == {"resilience_cluster": "lab", "resilience_confirm": "lab", "resilience_candidate": ""}
+    assert found.plans == answers["jobs/9/"]["artifacts"]["resilience_plan"]
