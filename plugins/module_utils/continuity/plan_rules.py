@@ -133,6 +133,9 @@ def _copies(plan: Plan, site: Site) -> Iterator[Finding]:
         if seconds(one["retention"]) > site.retention_days * UNITS["d"]:
             text = f"The copy {name} promises {one['retention']}, but retention_days is {site.retention_days:g}"
             yield Finding("copy", f"copies.{name}.retention", text)
+    if (restore := plan["failures"].get("cross_region_restore")) and "copy" not in restore:
+        text = "cross_region_restore names no copy, but only a copy is left after this failure"
+        yield Finding("copy", "failures.cross_region_restore", text)
     for name in WITHOUT_FIRST_REPOSITORY:
         copy = plan["failures"].get(name, {}).get("copy")
         if plan["copies"].get(copy, {}).get("repository") == 1:

@@ -49,7 +49,7 @@ def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
         return finding(Verdict.FAILED, "a recovery failed", failed[0])
     measured = _worst(runs, key)
     if measured is None:
-        text = f"no signed recovery of {plan['cluster']} measured it since {day(since(plan, facts.now))}"
+        text = f"no signed measurement of {plan['cluster']} since {day(since(plan, facts.now))}"
         drills = facts.fresh(plan, "drill", scenario=name, lab=True)
         if lab := _worst(drills, key):
             return finding(Verdict.UNKNOWN, f"{text}. Lab result: {spoken(lab[0])}, {lab[1][0].verdict.value}", *lab[1])
@@ -67,6 +67,9 @@ def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
         return finding(Verdict.FAILED, f"measured {text}", *evidence)
     if unknown := [one for one in runs if one.verdict is Verdict.UNKNOWN]:
         return finding(Verdict.UNKNOWN, f"measured {text}, but a recovery has the verdict unknown", unknown[0])
+    exercises = facts.fresh(plan, TABLETOP, "training", scenario=name) if by_person else []
+    if failed := [one for one in exercises if one.verdict is Verdict.FAILED]:
+        return finding(Verdict.UNKNOWN, f"measured {text}, but an exercise failed", failed[0])
     if by_person and not decision:
         found = finding(
             Verdict.UNKNOWN, f"{text} to recover, but the time until a person decides is unknown", *evidence

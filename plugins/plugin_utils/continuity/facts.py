@@ -151,7 +151,9 @@ def approval(source: Source, approvers: str | None) -> Finding:
         return finding(
             Verdict.FAILED, f"The plan was changed after it was signed, or the key is not in {listed}. {sign}"
         )
-    wanted = source.plan["people"].get(name, {}).get("signs_as", name)
+    wanted, owner = (source.plan["people"].get(one, {}).get("signs_as", one) for one in (name, about["owner"]))
     if wanted not in by.principals:
         return finding(Verdict.FAILED, f"{by.principals[0]} signed the plan, not {wanted}. {sign}")
+    if owner in by.principals:
+        return finding(Verdict.FAILED, f"The key that signed the plan also belongs to its owner {about['owner']}")
     return finding(Verdict.PASSED, f"{wanted} signed version {about['version']} with the key {by.fingerprint}")

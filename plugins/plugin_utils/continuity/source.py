@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import typing as t
 from collections.abc import Iterator, Mapping
@@ -23,6 +24,10 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks impor
 NAME, VARIABLE = "continuity.yml", "resilience_continuity_file"
 EXAMPLE = catalogue.TOP / "docs" / "continuity.example.yml"
 OPTIONAL: t.Final[Plan] = {"risks": {}, "duties": {}, "stakeholders": {}, "messages": {}, "prices": {}, "done": []}
+#: A few nested aliases can expand to billions of values.
+MOST_VALUES = 50_000
+#: These characters can hide or reorder text on a screen, or cannot be written to a file.
+_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u202d\u202e\ud800-\udfff]")
 
 
 @dataclass
@@ -69,17 +74,33 @@ def read(path: Path) -> Source:
             next_host="localhost",
         ) from error
     try:
-        # JSON makes each key a text, and refuses an alias that contains itself.
+        root = yaml.compose(found.text, yaml.SafeLoader)
+        _demand_harmless(root)
+        # JSON makes each key a text.
         document = json.loads(json.dumps(catalogue.loaded(found.text), allow_nan=False))
-    except (yaml.YAMLError, ValueError, TypeError) as error:
+    except (yaml.YAMLError, ValueError, TypeError, RecursionError) as error:
         mark = getattr(error, "problem_mark", None)
         found.lines[""] = mark.line + 1 if mark else 1
         found.errors.append(Finding("format", "", f"The file is not valid YAML: {getattr(error, 'problem', error)}"))
         return found
-    _number(yaml.compose(found.text, yaml.SafeLoader), "", found)
+    _number(root, "", found)
     found.errors += _errors(document)
     found.plan = {} if found.errors else {**OPTIONAL, **document}
     return found
+
+
+def _demand_harmless(root: t.Any) -> None:
+    """:raises yaml.YAMLError: the file is too large with its aliases, or has a control character."""
+    nodes = [root]
+    for node in nodes:
+        if isinstance(node, yaml.MappingNode):
+            nodes.extend(part for pair in node.value for part in pair)
+        elif isinstance(node, yaml.SequenceNode):
+            nodes.extend(node.value)
+        elif node and (wrong := _CONTROL.search(node.value)):
+            raise yaml.MarkedYAMLError(problem=f"{wrong[0]!a} is not allowed", problem_mark=node.start_mark)
+        if len(nodes) > MOST_VALUES:
+            raise yaml.YAMLError(f"with its aliases, it has more than {MOST_VALUES} values")
 
 
 def _number(node: t.Any, prefix: str, found: Source) -> None:
@@ -92,6 +113,8 @@ def _number(node: t.Any, prefix: str, found: Source) -> None:
         path = f"{prefix}{name}"
         if path in found.lines:
             found.errors.append(Finding("format", path, f"{path} is already in line {found.lines[path]}"))
+        elif isinstance(value, yaml.ScalarNode) and value.value.isspace():
+            found.errors.append(Finding("format", path, f"{path}: it is empty"))
         else:
             _number(value, f"{path}.", found)
         found.lines[path] = begin.start_mark.line + 1

@@ -34,7 +34,7 @@ DRILL = "DRILL, no real fault. "
 
 #: A field that was not filled, or a gap that the writer left for later.
 _BLANK = re.compile(
-    r"\{\w*\}|<[\w .-]+>|\[[A-Za-z][\w .-]*\]|_{3,}|\.{4,}|\?{2,}|\b(?:TODO|TBD|FIXME|XXX+)\b", re.ASCII
+    r"\{[\w -]*\}|<[\w .-]+>|\[[A-Za-z][\w .-]*\]|_{3,}|\.{4,}|\?{2,}|\b(?:TODO|TBD|FIXME|XXX+)\b", re.ASCII
 )
 _ADDRESS = re.compile(
     r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\w)|(?<![\w:])[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){3,7}(?![\w:])", re.IGNORECASE
@@ -157,7 +157,7 @@ def call(incident: Incident) -> str:
 
 def filled(template: str, fields: Mapping[str, str]) -> str:
     """Fill the fields that have a value. The others stay, so that the check finds them."""
-    return re.sub(r"\{(\w+)\}", lambda match: fields.get(match[1]) or match[0], template)
+    return re.sub(r"(?<!\{)\{(\w+)\}", lambda match: fields.get(match[1]) or match[0], template)
 
 
 def readable(text: str) -> str:

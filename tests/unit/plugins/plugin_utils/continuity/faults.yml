@@ -6,6 +6,22 @@ missing owner:
 duration without a unit, and a repeated key:
   edits: [{old: "rto: 1 h", new: "rto: 60"}, {old: "done: []", new: "done: []\ndone: [x]"}]
   expected: [[format, failed, "rto: 60", a duration such as], [format, failed, "done: [x]", is already in line]]
+blank text:
+  edits: [{old: Invoices wait., new: "' '"}]
+  expected: [[format, failed, "' '", it is empty]]
+a shared key, no copy, the braces of Ansible, and a failed exercise:
+  edits:
+    - {old: "role: Database on call", new: "role: On call\n    signs_as: carla@example.org"}
+    - {old: "    copy: far\n", new: ""}
+    - {old: "{commander}", new: "{{commander}}"}
+    - {old: "{impact}", new: "{{ impact }}"}
+  facts: {evidence: {rows_tabletop: {verdict: failed}}}
+  expected:
+    - [approval, failed, "approver:", its owner anna]
+    - [copy, failed, "cross_region_restore:", names no copy]
+    - [message, failed, "executives: |", is not filled]
+    - [message, failed, "media: |", is not filled]
+    - [rto, unknown, "data_loss:", an exercise failed]
 circle:
   edits: [{old: "depends_on: [database]", new: "depends_on: [invoices]"}]
   expected: [[circle, failed, "[invoices]", "checkout, invoices"]]

@@ -31,6 +31,7 @@ def test_a_correct_plan_is_proven(name: str, tmp_path: Path) -> None:
     assert [one["text"] for one in found if one["verdict"] != "passed"] == []
     page = report.page(source.read(site.file), site.facts(), found, {})
     assert re.search(r"RTO .*; proven .* until a person decided, .*production drill of .*-drill-orders", page)
+    assert "may contain a worse result" not in page
 
 
 @pytest.mark.parametrize("name", FAULTS)
@@ -50,6 +51,7 @@ def test_a_drill_that_broke_off_after_its_fault_is_named(tmp_path: Path) -> None
         (tmp_path / "evidence" / name).mkdir()
         (tmp_path / "evidence" / name / "timeline.jsonl").write_text("".join(events[:kept]))
     assert [(one["verdict"], one["text"][:8]) for one in site.problems()] == [("unknown", "20270111")]
+    assert "may contain a worse result" in report.page(source.read(site.file), site.facts(), site.findings(), {})
 
 
 def test_each_documented_check_has_a_fault() -> None:
@@ -66,6 +68,20 @@ def test_a_file_without_a_plan_has_one_finding(text: str, line: int, tmp_path: P
     (tmp_path / "plan").write_text(text)
     read = source.read(tmp_path / "plan")
     assert [read.line(one.path) for one in read.errors] == [line]
+
+
+BOMB = "a0: &a0 [x]\n" + "".join(f"a{level + 1}: &a{level + 1} [*a{level}, *a{level}]\n" for level in range(20))
+
+
+@pytest.mark.parametrize(
+    ("text", "why"),
+    [(BOMB, "aliases"), ("- " * 2000, "recursion"), (r'a: "\e[2J"', "not allowed"), (r'a: "\ud800"', "not allowed")],
+    ids=["aliases", "depth", "terminal", "surrogate"],
+)
+def test_a_hostile_file_has_one_finding(text: str, why: str, tmp_path: Path) -> None:
+    (tmp_path / "plan").write_text(text)
+    [error] = source.read(tmp_path / "plan").errors
+    assert why in error.text
 
 
 def test_dependencies_are_recovered_first_and_then_the_shorter_downtime() -> None:
