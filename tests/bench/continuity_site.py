@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import functools
+import json
 import re
 import sys
 import typing as t
@@ -33,6 +35,17 @@ def position(text: str, part: str) -> int:
     if text.count(part) != 1:
         raise ValueError(f"{part!r} is {text.count(part)} times in the plan, not once")
     return text.index(part)
+
+
+@functools.cache
+def _described(inventory: str) -> t.Any:
+    """Reading all runbooks is slow, and most cases have the same inventory."""
+    hosts, variables = json.loads(inventory)
+    groups = {"all": list(hosts), "orders": list(hosts)}
+    for name, host in hosts.items():
+        groups.setdefault(group_of(host["function"], "orders"), []).append(name)
+    regions = {name: {"resilience_region": host["region"]} for name, host in hosts.items()}
+    return facts.site("orders", {"groups": groups, "hostvars": regions}, variables.get)
 
 
 class Site:
@@ -70,12 +83,7 @@ class Site:
         return part if isinstance(part, int) else self.text.count("\n", 0, position(self.text, part)) + 1
 
     def facts(self, evidence: t.Any = ()) -> Facts:
-        hosts = self.given["hosts"]
-        groups = {"all": list(hosts), "orders": list(hosts)}
-        for name, host in hosts.items():
-            groups.setdefault(group_of(host["function"], "orders"), []).append(name)
-        regions = {name: {"resilience_region": host["region"]} for name, host in hosts.items()}
-        site = facts.site("orders", {"groups": groups, "hostvars": regions}, self.given["variables"].get)
+        site = _described(json.dumps([self.given["hosts"], self.given["variables"]]))
         archived = {repo: self.now - age for repo, age in self.given["newest_wal_seconds"].items() if age is not None}
         return Facts(self.now, site, evidence, archived, [])
 

@@ -155,7 +155,8 @@ FIGURES = (
            times(1, 0), "runbooks with commands for each step", least=True),
     Figure("contradictions_found", "contradictions",
            "contradictions in continuity plans that the right check finds, with their line",
-           times(1, 0), "planted by an author who has not seen the checks", least=True),
+           times(1, 0), "planted by an author who had not seen the checks. The first, blind run found 63 of 68;"
+           " then the checks were repaired", least=True),
     Figure("continuity_false_findings", "findings", "findings in five correct continuity plans", limit(0)),
     Figure("continuity_seconds", "seconds", "playbook continuity on the lab's evidence: start to end", limit(15)),
     Figure("linter_faults_found", "faults",
