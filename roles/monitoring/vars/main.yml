@@ -413,6 +413,15 @@ __monitoring_routes: >-
   {%- endfor -%}
   {%- endfor -%}
   {{ found }}
+# The person of step 1 is the one who needs help, so IncidentNeedsHelp starts at step 2 if sev1 has that step.
+__monitoring_help_routes: >-
+  {%- set names, level, found = __monitoring_told | map(attribute='name') | list, __resilience_severities.sev1, [] -%}
+  {%- for name in ['sev1-step2' if 'sev1-step2' in names else 'sev1', 'sev1-step3'] if name in names -%}
+  {%- set _ = found.append({
+        'receiver': name, 'matchers': ['alertname="IncidentNeedsHelp"'], 'continue': not loop.last,
+        'group_wait': (level.response_seconds | int * loop.index0) ~ 's', 'repeat_interval': level.update_seconds ~ 's'}) -%}
+  {%- endfor -%}
+  {{ found }}
 __monitoring_alertmanager:
   route:
     # An alert without a matching route pages, so that it is not lost.
@@ -424,7 +433,7 @@ __monitoring_alertmanager:
     # Watchdog: once a minute. The repetition must be shorter than the interval, or Alertmanager skips every second message.
     routes: >-
       {{ [{'receiver': 'watchdog', 'matchers': ['alertname="Watchdog"'], 'group_wait': '0s', 'group_interval': '1m', 'repeat_interval': '50s'}]
-         + __monitoring_routes }}
+         + __monitoring_help_routes + __monitoring_routes }}
   # Alerts that have the same cause notify only once. Alertmanager treats labels that are missing on both sides as equal, so each rule
   # requires them on both sides. Alerts of class data are never inhibited.
   inhibit_rules:

@@ -37,12 +37,18 @@ class Phones:
 
     def __init__(self) -> None:
         self.got: dict[str, list[str]] = {"first": [], "second": [], "third": [], "watchdog": []}
+        #: The people whose receiver drops each connection, and the alerts that were lost this way.
+        self.down: dict[str, list[str]] = {}
         phones = self
 
         class Handler(BaseHTTPRequestHandler):
             def do_POST(self) -> None:
                 told = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-                phones.got[self.path[1:]] += [alert["labels"]["alertname"] for alert in told["alerts"]]
+                person, names = self.path[1:], [alert["labels"]["alertname"] for alert in told["alerts"]]
+                if person in phones.down:
+                    phones.down[person] += names
+                    return
+                phones.got[person] += names
                 self.send_response(200)
                 self.end_headers()
 
@@ -200,7 +206,9 @@ def test_one_command_tests_all_receivers_again(folder: Path, files: dict[str, st
 
 def test_each_step_waits_as_long_as_its_severity_says(files: dict[str, str]) -> None:
     told = yaml.safe_load(files["/etc/prometheus/alertmanager.yml"])["route"]["routes"]
-    waits = {route["receiver"]: route.get("group_wait") for route in told}
+    for_help = [route for route in told if route["matchers"] == ['alertname="IncidentNeedsHelp"']]
+    assert [route["group_wait"] for route in for_help] == ["0s", f"{RESPONSE}s"]
+    waits = {route["receiver"]: route.get("group_wait") for route in told if route not in for_help}
     assert waits == {
         "watchdog": "0s", "sev1": None, "sev1-step2": f"{RESPONSE}s", "sev1-step3": f"{2 * RESPONSE}s",
         "sev2": "30s", "sev2-step3": "3600s", "sev3": "5m",
@@ -218,3 +226,20 @@ def test_secrets_of_receivers_stay_out_of_the_system_log(folder: Path, files: di
     done = played(folder / "site", "fraiseql.resilience.incident", "--check", *options, **logged_to(log))
     assert done.returncode == 0, done.stdout + done.stderr
     assert "t0ken" not in log.read_text(encoding="utf-8")
+
+
+def test_the_call_for_help_skips_the_first_person(folder: Path, alertmanager: Alertmanager, phones: Phones) -> None:
+    fire(alertmanager, "IncidentNeedsHelp")
+    eventually(lambda: "IncidentNeedsHelp" in phones.got["second"])
+    argv = ["amtool", "config", "routes", "test", f"--config.file={folder}/alertmanager.yml"]
+    routed = subprocess.check_output([*argv, "alertname=IncidentNeedsHelp", "severity=sev1"], text=True)
+    assert routed.strip() == "sev1-step2,sev1-step3"
+
+
+def test_the_second_person_is_called_while_the_first_receiver_is_down(
+    alertmanager: Alertmanager, phones: Phones, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(phones, "down", {"first": []})
+    fire(alertmanager, "NoPrimary")
+    eventually(lambda: "NoPrimary" in phones.down["first"] and "NoPrimary" in phones.got["second"])
+    assert "NoPrimary" not in phones.got["first"]

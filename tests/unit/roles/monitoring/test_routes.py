@@ -132,8 +132,12 @@ def test_a_message_contains_the_command_that_acknowledges_it(alertmanager: dict[
 
 def test_a_page_is_not_delayed(alertmanager: dict[str, t.Any]) -> None:
     assert alertmanager["route"]["group_wait"] == "5s"
-    (page,) = [route for route in alertmanager["route"]["routes"] if route["receiver"] == "sev1"]
+    (page,) = [route for route in alertmanager["route"]["routes"] if route["matchers"] == ['severity="sev1"']]
     assert "group_wait" not in page
+
+
+def test_without_a_second_step_the_call_for_help_goes_to_the_first(folder: Path) -> None:
+    run(folder, *ROUTE, "--verify.receivers=sev1", "severity=sev1", "alertname=IncidentNeedsHelp")
 
 
 # Inhibition ----------------------------------------------------------------------------------------------------------
