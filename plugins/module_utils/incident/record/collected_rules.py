@@ -23,7 +23,9 @@ CLIENTS, ALERT, ACKNOWLEDGEMENT, OPERATION, APPROVAL, CHANGE, PERSON, RESPONSE =
     "clients", "alert", "acknowledgement", "operation", "approval", "change", "person", "response",
 )  # fmt: skip
 #: Operations that change the configuration and recover nothing.
-CHANGES = frozenset({"configure", "rotate_certificates", "rotate_repository_key", "retire_repository_key"})
+CHANGES = frozenset(
+    {"configure", "rotate_certificates", "rotate_passwords", "rotate_repository_key", "retire_repository_key"}
+)
 #: The phases that an operation marks, for people.
 PHASES: t.Final = {
     "fault": "a fault was injected", "detected": "the fault was detected", "decided": "the new primary was chosen",
@@ -55,7 +57,10 @@ def period(incident: Incident, now: float) -> Period:
 
 @dataclass(frozen=True)
 class Event:
-    """``occurred`` and ``recorded``: when it happened, and when the source wrote it down. Both are ISO 8601 in UTC."""
+    """``occurred`` and ``recorded``: when it happened, and when the source wrote it down. Both are ISO 8601 in UTC.
+
+    They are equal for collected events: a program notes the time when it sees an event, and keeps no second time.
+    """
 
     occurred: str
     recorded: str

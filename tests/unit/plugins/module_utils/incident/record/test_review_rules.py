@@ -207,3 +207,10 @@ def test_an_incident_that_an_alert_opened_is_acknowledged_by_the_first_person() 
     # Prometheus tells which alerts fired. Without it, the journal does.
     texts = [[event.text for event in rules.timeline(after, Sources(alerts=one), NOW)] for one in ([], None)]
     assert ["Alerts: NoPrimary" in one for one in texts] == [False, True]
+
+
+@pytest.mark.parametrize(("name", "source"), [("rotate_passwords", "change"), ("failover", "operation")])
+def test_an_operation_has_its_source_and_the_time_of_its_evidence(name: str, source: str) -> None:
+    opened = {"kind": "opened", "operation": name, "utc": instant(FAULT)}
+    first, *_later = rules.timeline(incident(), Sources(operations=[Operation("folder", (opened,), "")]), NOW + 600)
+    assert (first.source, first.occurred, first.recorded) == (source, instant(FAULT), instant(FAULT))
