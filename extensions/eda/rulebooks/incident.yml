@@ -1,7 +1,7 @@
 ---
 # Example for Event-Driven Ansible: run the playbook incident for each alert of sev1, to open an incident.
-# The observers already open incidents without this rulebook (docs/incidents.md). Use it only if the first response is switched off, or to
-# add your own steps.
+# The observers already open incidents without this rulebook (docs/incidents.md). Use it only if the first response is switched off.
+# Otherwise, each alert gets two incidents.
 #
 #   ansible-rulebook --rulebook fraiseql.resilience.incident --inventory inventory.yml --vars eda.yml
 #
@@ -37,5 +37,10 @@
             resilience_cluster: "{{ event.payload.commonLabels.cluster }}"
             resilience_incident_state: opened
             resilience_severity: sev1
-            resilience_incident_summary: "{{ event.payload.commonAnnotations.summary }}"
+            # The alerts of a group share their name, but not their summary. A repeated message finds its open incident by this text.
+            resilience_incident_summary: "{{ event.payload.commonLabels.alertname }} fires for {{ event.payload.commonLabels.cluster }}"
+            resilience_incident_another: true
+            # With only one name, the playbook would page step 2 before the on-call engineer can answer.
+            resilience_incident_commander: on-call engineer
+            resilience_incident_communications: Event-Driven Ansible
             resilience_requester: Event-Driven Ansible

@@ -11,18 +11,28 @@ import typing as t
 from pathlib import Path
 from types import SimpleNamespace
 
+import jinja2
 import pytest
+import yaml
 from control_node import Control
 
 from ansible_collections.fraiseql.resilience.plugins.action import incident
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import journal_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import incident_rules, journal_rules
 
 OPENED = {"state": "opened", "cluster": "lab", "severity": "sev1", "summary": "no order can be saved"}
 
 
 def task(**given: t.Any) -> dict[str, t.Any]:
     return {"name": "Record the incident", "fraiseql.resilience.incident": {"cluster": "lab", **given}}
+
+
+def checked(evidence: Path, **options: t.Any) -> dict[str, t.Any]:
+    """The result of a request in check mode."""
+    given = {name: option.get("default") for name, option in incident.ARGUMENTS.items()}
+    given |= {"cluster": "lab", "person": "anna", "evidence": str(evidence), **options}
+    action = t.cast("incident.ActionModule", SimpleNamespace(check=True, _templar=SimpleNamespace(template=str)))
+    return incident._Work(action, given, {"groups": {"all": []}}).done()
 
 
 def records(outcome: str) -> dict[str, t.Any]:
@@ -63,10 +73,19 @@ def test_the_first_person_gets_the_first_message_and_the_runbook_of_the_first_re
     opened = {"kind": "opened", "cluster": "lab", "severity": "sev1", "summary": "no primary", "automatic": True}
     found = {"kind": "found", "text": "", "level": "sev1", "runbook": "primary_crash", "title": "Crash", "next": "run"}
     journal = journal_rules.added("", [{**opened, **stamp}, {**found, **stamp}])
-    given = {name: option.get("default") for name, option in incident.ARGUMENTS.items()}
-    given |= {"state": "noted", "cluster": "lab", "note": "I look", "person": "anna", "evidence": str(tmp_path)}
-    given["journals"] = [{"20261219T031200Z-lab": journal}]
-    action = t.cast("incident.ActionModule", SimpleNamespace(check=True, _templar=SimpleNamespace(template=str)))
-    done = incident._Work(action, given, {"groups": {"all": []}}).done()
+    done = checked(tmp_path, state="noted", note="I look", journals=[{"20261219T031200Z-lab": journal}])
     assert "SEV1 on lab: No primary." in done["messages"]["colleagues"]
     assert done["post"] == f"{done['messages']['colleagues']}\nCrash: `run`"
+
+
+def test_the_rulebook_opens_one_incident_for_each_name_of_an_alert(tmp_path: Path) -> None:
+    [book] = yaml.safe_load((Path(__file__).parents[4] / "extensions/eda/rulebooks/incident.yml").read_text())
+    written = json.dumps(book["rules"][0]["action"]["run_playbook"]["extra_vars"])
+    journals: dict[str, str] = {}
+    for name, incidents in (("NoPrimary", 1), ("ArchivingFails", 2), ("NoPrimary", 2)):
+        event = {"payload": {"commonLabels": {"alertname": name, "cluster": "lab"}, "commonAnnotations": {}}}
+        variables = json.loads(jinja2.Template(written, undefined=jinja2.StrictUndefined).render(event=event))
+        options = {option: variables[one] for option, one in incident_rules.VARIABLES.items() if one in variables}
+        done = checked(tmp_path, **options, journals=[journals])
+        journals[done["incident"]] = done["journal"]
+        assert (len(journals), done["call"]) == (incidents, "")
