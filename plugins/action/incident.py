@@ -19,6 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import (
     collected_rules,
     copies,
+    drilled_rules,
     duty_rules,
     incident_rules,
     journal_rules,
@@ -245,7 +246,10 @@ class _Work:
             )
         before, was_open = self._journals[incident.id], incident.is_open
         entries = incident_rules.noting(incident, self._given, self._person(), self._now)
-        moments = review_rules.moments(self._after(incident.id, before, entries), sources)
+        incident = self._after(incident.id, before, entries)
+        if not incident.drill and (drill := drilled_rules.drill_of(incident, sources.operations)):
+            entries.append(self._entry("note", text=f"The drill {drill} caused this incident", drill=True))
+        moments = review_rules.moments(incident, sources)
         entries.append(self._entry("closed", seconds=review_rules.durations(moments)))
         incident = self._after(incident.id, before, entries)
         journal = journal_rules.added(before, entries)

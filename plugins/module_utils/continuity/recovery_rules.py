@@ -110,7 +110,7 @@ def _decisions(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
             if (began := moment(one.details, "incident", "began_utc")) is not None
             and began <= operation.began <= (moment(one.details, "incident", "closed_utc") or one.at)
         ]
-        # Alerts during a drill open more incidents, which are not marked as drills.
+        # Alerts during a drill open more incidents, which are not always marked as drills.
         if not any(one.details["incident"].get("drill") for _seconds, (one,) in during):
             yield from during
     for training in facts.fresh(plan, "training", scenario=name):

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import time
 import typing as t
+from datetime import datetime
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -18,6 +19,7 @@ from control_node import Control
 
 from ansible_collections.fraiseql.resilience.plugins.action import incident
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
+from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import incident_rules, journal_rules
 
 OPENED = {"state": "opened", "cluster": "lab", "severity": "sev1", "summary": "no order can be saved"}
@@ -89,3 +91,27 @@ def test_the_rulebook_opens_one_incident_for_each_name_of_an_alert(tmp_path: Pat
         done = checked(tmp_path, **options, journals=[journals])
         journals[done["incident"]] = done["journal"]
         assert (len(journals), done["call"]) == (incidents, "")
+
+
+@pytest.mark.parametrize(
+    ("operation", "after", "noted", "drill"),
+    [
+        ("drill", [1, 30], {}, True),
+        ("drill", [-600], {}, False),
+        ("drill", [1, 600], {}, False),
+        ("drill", [1], {"impact": "Orders were lost"}, False),
+        ("switchover", [1], {}, False),
+    ],
+)
+def test_closing_marks_an_incident_whose_alerts_a_drill_caused(
+    tmp_path: Path, operation: str, after: list[int], noted: dict[str, str], drill: bool
+) -> None:
+    bundle = Bundle.create(tmp_path, operation, "lab", "primary_crash")
+    fault = bundle.timeline.append("mark", mark="fault")["utc"]
+    stamp = {"occurred_at": fault, "recorded_at": fault, "by": "first response of observer"}
+    opened = {"kind": "opened", "cluster": "lab", "severity": "sev2", "summary": "budget burns", "automatic": True}
+    began = datetime.fromisoformat(fault).timestamp()
+    alerts = [{"name": "BudgetBurns", "firing": True, "at": instant(began + one)} for one in after]
+    journal = journal_rules.added("", [{**opened, **stamp}, {"kind": "alerts", "text": "", "alerts": alerts, **stamp}])
+    done = checked(tmp_path, state="closed", journals=[{"20261219T031200Z-lab": journal}], **noted)
+    assert incident_rules.told(done["incident"], journal_rules.read(done["journal"]).entries).drill is drill
