@@ -247,7 +247,7 @@ review:
   type: str
 seconds:
   description:
-    - Seconds from the begin of the fault until it was C(detected), C(acknowledged), C(mitigated) and C(resolved).
+    - Seconds from the start of the fault until it was C(detected), C(acknowledged), C(mitigated) and C(resolved).
   returned: O(state=closed)
   type: dict
 begin:

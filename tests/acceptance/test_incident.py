@@ -65,7 +65,7 @@ def test_the_review_of_an_outage(lab: Lab, tmp_path: Path) -> None:
     assert noted.rc == 0, noted.said
     closed = incident(lab, tmp_path, incident_state="closed", **this)
     assert closed.rc == 0, closed.said
-    assert "Solved: No order." in closed.said
+    assert "Resolved: No order." in closed.said
     [folder] = tmp_path.glob("*-incident-lab")
     review, report = ((folder / name).read_text(encoding="utf-8") for name in ("review.md", "report.json"))
     for words in ("This was a drill", "Clients could not write for", "GatewayDown fires", "started PgBouncer"):

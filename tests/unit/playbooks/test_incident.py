@@ -77,7 +77,7 @@ def test_wrong_requests_change_nothing_and_show_the_next_command(site: Site) -> 
 
     refused("no cluster named 'bills'", "Possible: orders", **{**OPENED, "resilience_cluster": "bills"})
     refused("no incident of orders is open", resilience_incident_state="closed")
-    refused("has a blank: <time>", **OPENED, resilience_incident_impact="Back at <time>")
+    refused("has a placeholder: <time>", **OPENED, resilience_incident_impact="Back at <time>")
     refused("customers would read an internal name: pg-a1", **OPENED, resilience_incident_impact="pg-a1 is down")
     site.run(**OPENED)
     other = {**OPENED, "resilience_incident_summary": "the site is slow"}

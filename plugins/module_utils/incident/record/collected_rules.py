@@ -154,7 +154,7 @@ def of_clients(found: Felt, until: float) -> Iterator[Event]:
     for outage in found.outages:
         begin, end = instant(outage.stretch.begin), instant(outage.stretch.end)
         why = f": {outage.stretch.reason}" if outage.stretch.reason else ""
-        yield Event(begin, begin, CLIENTS, f"Transactions of clients begin to fail{why}")
+        yield Event(begin, begin, CLIENTS, f"Test transactions begin to fail{why}")
         if outage.stretch.end < until:
             yield Event(end, end, CLIENTS, f"Clients can write again, after {outage.stretch.seconds:.1f} s")
 

@@ -75,7 +75,7 @@ class Incident:
     roles: Mapping[str, str] = field(default_factory=dict)
     reached: Mapping[str, str] = field(default_factory=dict)
     actions: tuple[Entry, ...] = ()
-    #: Seconds from the begin of the fault, as the last review found them.
+    #: Seconds from the start of the fault, as the last review found them.
     seconds: Mapping[str, float | None] = field(default_factory=dict)
 
     @property

@@ -27,7 +27,7 @@ TEMPLATES: t.Final = {
         "Next update by {next_update}. Incident {incident}"
     ),
     CUSTOMERS: "{impact}\nThis began at {since}. {progress}\nWe will tell you more by {next_update}.",
-    ALL_CLEAR: "Solved: {what}\nThis began at {since} and ended at {until}. We are sorry for the trouble.",
+    ALL_CLEAR: "Resolved: {what}\nThis began at {since} and ended at {until}. We are sorry for the trouble.",
 }
 PROGRESS = "We are working on it."
 DRILL = "DRILL, no real fault. "
@@ -59,14 +59,14 @@ def check(option: str, text: str | None, hosts: Iterable[str], *, outside: bool)
     """Check a text that a person typed, before anything is recorded.
 
     :param hosts: names that customers must not read.
-    :raises InputError: the text has a blank or, for customers, names a host.
+    :raises InputError: the text has a placeholder or, for customers, names a host.
     """
     name = incident_rules.VARIABLES.get(option, option)
     if found := blanks(text or ""):
         raise InputError(
-            f"the text in {name} has a blank: {', '.join(found)}",
+            f"the text in {name} has a placeholder: {', '.join(found)}",
             given=text,
-            next_step=f"fill the blank in {name}, then run this command again. The command below records the rest"
+            next_step=f"fill the placeholder in {name}, then run this command again. The command below records the rest"
             " without this text",
             next_variables=dict.fromkeys([name]),
         )

@@ -121,18 +121,19 @@ def moments(incident: Incident, sources: Sources) -> dict[str, Moment]:
     """When the fault began, and when the incident reached each of :data:`MOMENTS`."""
     opened, said = seconds(incident.opened_at), {name: seconds(at) for name, at in incident.reached.items()}
     outages, alerts = collected.of_fault(incident, sources.felt, sources.alerts or ())
-    begins = [(one.stretch.begin, "the first transaction of a client failed") for one in outages[:1]]
+    begins = [(one.stretch.begin, "the first test transaction failed") for one in outages[:1]]
     begins += [(one.begin, f"{one} fired") for one in alerts[:1]]
-    begun = (seconds(incident.began), "as noted") if incident.began else min(begins, default=(opened, "as opened"))
+    measured = min(begins, default=(opened, "not recorded, so the opening of the incident is used"))
+    begun = (seconds(incident.began), "a person noted this time") if incident.began else measured
     noticed = [(one.begin, f"{one} fired", collected.ALERT) for one in alerts[:1]]
     # An earlier silence belongs to planned work, or to another incident.
     later = [one for one in sources.silences if one.starts >= begun[0]]
     taken = [(one.starts, f"{one.author} silenced the alert") for one in later[:1]]
     if incident.automatic:
         noticed.append((opened, "an alert opened the incident", collected.ALERT))
-        taken += [(seconds(one["recorded_at"]), f"{one['by']} took part") for one in _of_persons(incident)[:1]]
+        taken += [(seconds(one["recorded_at"]), f"{one['by']} added an entry") for one in _of_persons(incident)[:1]]
     else:
-        noticed.append((opened, f"{_opener(incident)} noticed it", collected.PERSON))
+        noticed.append((opened, f"{_opener(incident)} noticed the fault", collected.PERSON))
         taken.append((opened, f"{_opener(incident)} opened the incident"))
     over = max((one.stretch.end for one in outages), default=None)
     served = sources.felt is not None and sources.felt.served
@@ -149,7 +150,7 @@ def moments(incident: Incident, sources: Sources) -> dict[str, Moment]:
         "mitigated": mitigated,
         "resolved": resolved,
     }
-    return {**found, **{name: Moment(at, "as noted") for name, at in said.items()}}
+    return {**found, **{name: Moment(at, "a person noted this time") for name, at in said.items()}}
 
 
 def _of_persons(incident: Incident) -> list[Entry]:
@@ -161,7 +162,7 @@ def _opener(incident: Incident) -> str:
 
 
 def durations(found: Mapping[str, Moment]) -> dict[str, float | None]:
-    """Seconds from the begin of the fault to each moment. None: a time is unknown, or before the begin."""
+    """Seconds from the start of the fault to each moment. None: a time is unknown, or before the start."""
     begun = found["began"].at
     return {
         name: round(at - begun, 1) if begun is not None and (at := found[name].at) is not None and at >= begun else None
@@ -259,7 +260,7 @@ def markdown(told: Mapping[str, t.Any]) -> str:
             (clock(one["begin_utc"]), clock(one["end_utc"]), one["seconds"], one["reason"]) for one in told["outages"]
         ]
         lines += ["", *_table(("from (UTC)", "until", "seconds", "reason"), *rows)]
-    lines += ["", "## Times", "", f"Measured from the begin of the fault: {_cell(told['began_because'])}.", ""]
+    lines += ["", "## Times", "", f"Measured from the start of the fault ({_cell(told['began_because'])}).", ""]
     lines += _table(
         ("until", "time", "because"), *((one["name"], one["text"], one["because"]) for one in told["times"])
     )
@@ -270,7 +271,7 @@ def markdown(told: Mapping[str, t.Any]) -> str:
     lines += [
         f"- [ ] {_cell(one['text'])} ({_cell(one['owner'] or 'no owner')}, {_cell(one['due'] or 'no date')})"
         for one in told["actions"]
-    ] or ["None was noted."]
+    ] or ["No action was noted."]
     if told["not_known"]:
         lines += ["", "## What this review does not know", "", *(f"- {_cell(one)}" for one in told["not_known"])]
     return "\n".join([*lines, ""])
@@ -301,14 +302,14 @@ def clock(text: str) -> str:
 def _felt(felt: Felt | None) -> str:
     if felt is None:
         return "Unknown: no observer's record of test transactions could be read."
-    less = f" For {span(felt.unknown)} there is no record." if felt.unknown >= 1 else ""
+    less = f" The observers have no record for {span(felt.unknown)} of the reviewed time." if felt.unknown >= 1 else ""
     if not felt.outages and not felt.known:
         return f"It is unknown whether clients could write.{less}"
     if not felt.outages:
         return f"No test transaction failed.{less}"
     whole = sum(one.stretch.seconds for one in felt.outages)
     failed = sum(one.stretch.transactions for one in felt.outages)
-    return f"Clients could not write for {whole:.1f} s in total. {failed} test transactions failed.{less}"
+    return f"Clients could not write for {whole:.1f} s in total. Failed test transactions: {failed}.{less}"
 
 
 def _detection(detected: Moment, sources: Sources) -> list[str]:

@@ -44,7 +44,7 @@ def test_an_incident_has_one_channel_with_the_runbook_and_the_all_clear(tmp_path
     assert messages == [first]
     assert f"Channel: {link}" in site.run()
     site.run(resilience_incident_state="closed", resilience_incident_reached="mitigated")
-    assert len(messages) == 2 and messages[1].startswith("Solved: No order can be saved.")
+    assert len(messages) == 2 and messages[1].startswith("Resolved: No order can be saved.")
     server.stop()
 
 

@@ -41,7 +41,7 @@ def test_a_message_with_a_blank_is_held_back() -> None:
 
 @pytest.mark.parametrize("text", ["Call <name>", "Back at ____", "{time}", "TODO", "Until [time]", "Until ??"])
 def test_a_typed_blank_is_refused(text: str) -> None:
-    with pytest.raises(InputError, match="has a blank") as refused:
+    with pytest.raises(InputError, match="has a placeholder") as refused:
         rules.check("impact", text, HOSTS, outside=True)
     assert refused.value.next_variables == {"resilience_incident_impact": None}
 
@@ -80,5 +80,5 @@ def test_the_all_clear_needs_the_time_of_the_end() -> None:
     _ready, held = rules.messages(told({"impact": "None"}), ["all_clear"], {}, HOSTS)
     assert held == {"all_clear": "{until} is not filled"}
     ready, _held = rules.messages(told(), ["all_clear"], {}, HOSTS, until="2026-12-19T03:51:00Z")
-    assert ready["all_clear"].startswith("Solved: No order can be saved.")
+    assert ready["all_clear"].startswith("Resolved: No order can be saved.")
     assert "03:51 UTC on 19 December" in ready["all_clear"]

@@ -115,7 +115,7 @@ def test_a_silence_from_before_the_fault_is_no_acknowledgement(sources: Sources)
 
 def test_what_a_person_noted_replaces_a_measured_time(sources: Sources) -> None:
     told = incident({"reached": "mitigated", "at": "2026-12-19T03:13:30Z"}, {"reached": "resolved"})
-    assert rules.moments(told, sources)["mitigated"] == rules.Moment(NOW + 90, "as noted")
+    assert rules.moments(told, sources)["mitigated"] == rules.Moment(NOW + 90, "a person noted this time")
 
 
 def test_without_a_source_a_time_is_unknown() -> None:
@@ -130,7 +130,7 @@ def test_the_timeline_merges_all_sources_in_order_and_is_chained(sources: Source
     assert {event.source for event in events} == {"clients", "alert", "operation", "approval", "person"}
     assert [event.occurred for event in events] == sorted(event.occurred for event in events)
     texts = [event.text for event in events]
-    assert texts.index("Transactions of clients begin to fail: refused") < texts.index("TransactionsFail fires (sev1)")
+    assert texts.index("Test transactions begin to fail: refused") < texts.index("TransactionsFail fires (sev1)")
     assert "failover primary_crash: the new primary accepts writes (pg-a2)" in texts
     [late] = [event for event in events if event.text.startswith("restarted")]
     assert (late.occurred[11:16], late.recorded[11:16]) == ("03:13", "03:13")
@@ -214,3 +214,8 @@ def test_an_operation_has_its_source_and_the_time_of_its_evidence(name: str, sou
     opened = {"kind": "opened", "operation": name, "utc": instant(FAULT)}
     first, *_later = rules.timeline(incident(), Sources(operations=[Operation("folder", (opened,), "")]), NOW + 600)
     assert (first.source, first.occurred, first.recorded) == (source, instant(FAULT), instant(FAULT))
+
+
+def test_the_review_says_from_when_its_times_are_measured(sources: Sources) -> None:
+    assert "from the start of the fault (the first test transaction failed)." in review(incident(), sources)
+    assert "(not recorded, so the opening of the incident is used)." in review(incident(), Sources())
