@@ -7,7 +7,7 @@ BUSY ?=
 # The measurements to run, for example ONLY=switchover. By default, all of them run.
 # ONLY=verify_standard_5gb takes six minutes and 25 GB of disk.
 # ONLY=forecast takes ten minutes with ROUNDS=3, and 25 GB of disk; FORECAST_LEARNED and FORECAST_UNSEEN choose other sizes.
-# ONLY=fleet_status starts 200 PostgreSQL servers, and takes 18 GB of disk.
+# ONLY=fleet_status starts 200 PostgreSQL servers, and takes 4 GB of disk.
 # ONLY=advice and ONLY=bad_changes count what `make acceptance ONLY=advice` and `make acceptance ONLY=bad_change` have recorded.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=

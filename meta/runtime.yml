@@ -63,6 +63,7 @@ action_groups:
     - s3_repository_restore
     - shell_info
     - silence
+    - status_info
     - training
 # Their errors get the complete next command on the control node.
 plugin_routing:

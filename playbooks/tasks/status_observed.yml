@@ -1,5 +1,5 @@
 ---
-# Imported on each observer by status and fleet_status. Registers: writes, cluster.
+# Imported on each observer by status and fleet_status. Registers: status_observed.
 - name: status_observed | Read the cluster's state, or report why the observer cannot
   vars:
     gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort }}"
@@ -12,8 +12,12 @@
       {%- endfor -%}
       {{ found }}
   block:
-    - name: status_observed | Check whether clients can write through each gateway
-      fraiseql.resilience.client_write_info:
+    - name: status_observed | Check whether clients can write through each gateway, and read every member
+      fraiseql.resilience.status_info:
+        function: observer
+        cluster: "{{ resilience_cluster }}"
+        evidence: "{{ hostvars.localhost.resilience_evidence_directory | default(resilience_evidence_directory) | default(omit) }}"
+        copies: "{{ resilience_evidence_copies_directory | default(omit) }}"
         gateways: "{{ resilience_client_gateways | default(known_gateways) }}"
         login: "{{ resilience_client_login | default(omit) }}"
         roles: >-
@@ -23,15 +27,8 @@
           {%- endfor -%}
           {{ found | unique }}
         timeout: "{{ resilience_client_timeout | default(omit) }}"
-      register: writes
-      vars:
-        # Ansible would write a password with a backslash to the system log.
-        ansible_no_target_syslog: true
-
-    - name: status_observed | Read the state of every member
-      fraiseql.resilience.cluster_info:
-      register: cluster
+      register: status_observed
   rescue:
     - name: status_observed | Report why the observer cannot read the cluster's state
       ansible.builtin.debug:
-        msg: "{{ cluster.msg | default(writes.msg) }}"
+        msg: "{{ status_observed.msg }}"

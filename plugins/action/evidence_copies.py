@@ -60,7 +60,7 @@ class ActionModule(ActionBase):
         if answer.get("failed"):
             raise UnknownError(str(answer.get("msg")))
         current.copied(waiting)
-        read = [name for name, packed in answer["folders"].items() if copies.add(current.copies(), name, packed)]
+        read = copies.receive(current.copies(), given["cluster"], answer["folders"])
         return {"changed": answer["changed"], "added": answer["added"], "read": read}
 
     def _ask(self, options: Result, variables: dict[str, t.Any]) -> Result:

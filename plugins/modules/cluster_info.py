@@ -123,18 +123,14 @@ verdict:
 
 import time
 import typing as t
-from concurrent.futures import ThreadPoolExecutor
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_rules, topology_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import state_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import (
     longer,
     read_descriptor,
-    read_members,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import read_engine
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
@@ -160,47 +156,11 @@ def left_over(members: t.Sequence[dict[str, t.Any]], without: t.Collection[str])
     return [one for one in members if one["name"] not in without]
 
 
-def as_result(
-    facts: dict[str, t.Any],
-    members: t.Sequence[topology_rules.Member],
-    engine: patroni_rules.Engine | None,
-    tolerated: t.Collection[str] = (),
-    counted: t.Collection[str] = (),
-) -> dict[str, t.Any]:
-    """The module's result: the members, their hazards and the verdict."""
-    primary = topology_rules.sole_primary(members)
-    found = topology_rules.hazards(members, receivers_of(facts))
-    found += patroni_rules.hazards(engine, primary.name if primary else None, [member.name for member in members])
-    ignored = {hazard.code for hazard in found if counted and hazard.code not in counted}
-    return {
-        "cluster": facts["cluster"],
-        "primary": primary.name if primary else None,
-        "timeline": primary.timeline if primary else None,
-        "members": [
-            {
-                **member._asdict(),
-                "standing": member.standing.value,
-                "lag_bytes": topology_rules.lag_bytes(member, primary) if primary else None,
-            }
-            for member in members
-        ],
-        "engine": "manual" if engine is None else "patroni",
-        "patroni": None if engine is None else engine.as_dict(),
-        "hazards": [hazard.as_dict() for hazard in found],
-        "verdict": topology_rules.verdict_of(found, ignored.union(tolerated)).value,
-    }
-
-
-def receivers_of(facts: dict[str, t.Any]) -> dict[str, str]:
-    """The names of pg_receivewal in synchronous_standby_names, by replication slot."""
-    return {slot_name(name): name for name in facts.get("receivers", [])}
-
-
 def main() -> None:
     set_common_umask()
     module = AnsibleModule(
         argument_spec={
-            "timeout": {"type": "float", "default": 1.0},
+            "timeout": {"type": "float", "default": state_facts.TIMEOUT},
             "healthy_within": {"type": "float", "default": 0},
             "primary_within": {"type": "float", "default": 0},
             "without": {"type": "list", "elements": "str", "default": []},
@@ -217,11 +177,9 @@ def main() -> None:
         timeout = module.params["timeout"]
         with Wait(max(healthy.left(), led.left())) as wait:
             while True:
-                with ThreadPoolExecutor(max_workers=1) as pool:
-                    engine = pool.submit(read_engine, facts, timeout=timeout)
-                    members = read_members(facts, timeout=timeout, run=run)
                 known = (module.params["tolerated"], module.params["counted"])
-                result = as_result(facts, members, engine.result(), *known)
+                members, engine = state_facts.read(facts, timeout, run)
+                result = state_facts.as_result(facts, members, engine, *known)
                 unwell = result["verdict"] != Verdict.PASSED.value and not healthy.expired()
                 if not unwell and (result["primary"] is not None or led.expired()):
                     break

@@ -99,12 +99,9 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
-
-DIRECTORY = "/var/lib/fraiseql-resilience-evidence"
 
 
 def argument_spec() -> dict[str, t.Any]:
@@ -121,14 +118,11 @@ def argument_spec() -> dict[str, t.Any]:
 
 
 def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
-    directory = Path(params["directory"] or DIRECTORY)
+    directory = Path(params["directory"] or copies.DIRECTORY)
     # Otherwise, Ansible would return all files as a part of the invocation.
     given = params.pop("folders")
     added = [str(directory / name) for name, packed in given.items() if copies.add(directory, name, packed)]
-    known = {*params["known"], *given}
-    with owned_files.refusing(directory, "read"), owned_files.as_owner(directory / "folder", reading=True):
-        found = copies.newest(directory, params["cluster"], params["operations"])
-        folders = {path.name: copies.pack(path) for path in found if path.name not in known}
+    folders = copies.missing(directory, params["cluster"], params["operations"], {*params["known"], *given})
     return {"changed": bool(added), "added": added, "folders": folders}
 
 

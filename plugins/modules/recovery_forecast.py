@@ -145,71 +145,20 @@ verified:
   elements: dict
 """
 
-import json
 import time
-import typing as t
-from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import forecast, records, verified_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import asked_forecast
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-
-DESCRIPTOR = Path("/etc/fraiseql-resilience/repository.json")
-
-
-def argument_spec() -> dict[str, t.Any]:
-    lists = {"type": "list", "elements": "dict"}
-    return {
-        "stanza": {"type": "str", "required": True},
-        "objectives": {"type": "dict", "default": {}},
-        "windows": {**lists, "default": []},
-        "catalogue": lists,
-        "verifications": lists,
-        "forecasts": lists,
-        "repos": {"type": "list", "elements": "int"},
-        "record": {"type": "bool", "default": False},
-        "directory": {"type": "path", "default": str(records.ROOT)},
-    }
-
-
-def repos_of(params: dict[str, t.Any], descriptor: Path = DESCRIPTOR) -> list[int]:
-    """Numbers of the repositories: those given, else those in the descriptor, else repository 1."""
-    if params["repos"]:
-        return [int(number) for number in params["repos"]]
-    if descriptor.is_file():
-        return [int(number) for number in json.loads(descriptor.read_text(encoding="utf-8"))["repos"]]
-    return [1]
-
-
-def act(params: dict[str, t.Any], now: float, *, check_mode: bool = False) -> dict[str, t.Any]:
-    read = forecast.read(
-        params["stanza"],
-        repos=repos_of(params),
-        root=Path(params["directory"]),
-        windows=params["windows"],
-        given={name: params[name] for name in forecast.NAMES},
-    )
-    made = forecast.foretold(read, params["objectives"], now, keep=params["record"] and not check_mode)
-    return {
-        "changed": params["record"],
-        "verdict": made["verdict"],
-        "recoveries": made["recoveries"],
-        "checks": made["checks"],
-        # Ansible itself prints a field that is named "warnings".
-        "warnings_told": made["warnings"],
-        "errors": made["errors"],
-        "forecast": made,
-        "verified": verified_rules.newest(read.known.verifications),
-    }
 
 
 def main() -> None:
     set_common_umask()
-    module = AnsibleModule(argument_spec=argument_spec(), supports_check_mode=True)
+    module = AnsibleModule(argument_spec=asked_forecast.argument_spec(), supports_check_mode=True)
     try:
-        module.exit_json(**act(module.params, time.time(), check_mode=module.check_mode))
+        module.exit_json(**asked_forecast.act(module.params, time.time(), check_mode=module.check_mode))
     except ResilienceError as error:
         module.fail_json(**error.as_result())
 

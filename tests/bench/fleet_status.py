@@ -11,23 +11,22 @@ import re
 import subprocess
 import sys
 import time
+from collections.abc import Sequence
 
 from rounds import TOP, Bench, Samples
 
 sys.path.insert(0, str(TOP / "tests" / "unit"))
 
-from real_fleet import FAULTS, real_fleet, write_inventory
-
-SIZE = 100
+from real_fleet import FAULTS, Fault, real_fleet, write_inventory
 
 
-def seconds(bench: Bench) -> Samples:
+def seconds(bench: Bench, size: int = 100, faults: Sequence[Fault] = FAULTS) -> Samples:
     inventory = bench.folder / "fleet.yml"
     command = [str(TOP / ".venv/bin/ansible-playbook"), "-i", str(inventory), "fraiseql.resilience.fleet_status"]
     command += ["-e", f"resilience_evidence_directory={bench.folder}"]
-    with real_fleet(SIZE) as clusters, (bench.folder / "fleet.log").open("w") as log:
-        assert len({one.sql("b", "SELECT system_identifier FROM pg_control_system()") for one in clusters}) == SIZE
-        faulty = dict(zip(clusters[:: -SIZE // len(FAULTS)], FAULTS, strict=True))
+    with real_fleet(size) as clusters, (bench.folder / "fleet.log").open("w") as log:
+        assert len({one.sql("b", "SELECT system_identifier FROM pg_control_system()") for one in clusters}) == size
+        faulty = dict(zip(clusters[:: -size // len(faults)], faults, strict=True))
         for one, fault in faulty.items():
             fault.plant(one)
         write_inventory(inventory, clusters)
@@ -37,8 +36,8 @@ def seconds(bench: Bench) -> Samples:
         times = re.findall(r"(\d+)m([\d.]+)s", (clusters[0].folder.parent / "times").read_text())
     hosts = sum(60 * int(minutes) + float(rest) for minutes, rest in times)
     summary = json.loads((bench.folder / "fleet-status.json").read_text())
-    assert summary["counts"]["passed"] == SIZE - len(FAULTS), f"after {took:.0f} s: {summary['needs_attention']}"
-    first = {one["cluster"]: one for one in summary["clusters"][: len(FAULTS)]}
+    assert summary["counts"]["passed"] == size - len(faults), f"after {took:.0f} s: {summary['needs_attention']}"
+    first = {one["cluster"]: one for one in summary["clusters"][: len(faults)]}
     for one, fault in faulty.items():
         assert first[one.name]["attention"] == fault.attention, first[one.name]
         assert fault.check in [finding["name"] for finding in first[one.name]["findings"]], first[one.name]

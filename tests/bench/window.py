@@ -152,10 +152,10 @@ def large_repository(_bench: t.Any = None) -> dict[str, float]:
 def judge() -> None:
     """Run the module in this process, and print its result and its memory."""
     from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
-    from ansible_collections.fraiseql.resilience.plugins.modules import recovery_window_info
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window
 
-    params = {name: option.get("default") for name, option in recovery_window_info.argument_spec().items()}
-    said = recovery_window_info.act({**params, "stanza": "lab", "read_wal": False, "user": "root"}, command.run)
+    params = {name: option.get("default") for name, option in asked_window.argument_spec().items()}
+    said = asked_window.act({**params, "stanza": "lab", "read_wal": False, "user": "root"}, command.run)
     print(
         json.dumps(
             {

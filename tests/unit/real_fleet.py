@@ -12,6 +12,7 @@ from __future__ import annotations
 import contextlib
 import json
 import shutil
+import subprocess
 import tempfile
 import time
 import typing as t
@@ -45,13 +46,17 @@ class Cluster:
         run("mkdir", "-p", top / "etc/fraiseql-resilience")
         certificate(top)
         self._describe()
-        # Only initdb gives a cluster a system identifier of its own.
-        run(self.bin / "initdb", "--auth=trust", "--no-sync", "--locale=C", top / "a")
+        run("cp", "--archive", top.parent / "template", top / "a")
+        # With an empty pg_control, this makes a new system identifier. The counters start above those of initdb.
+        run(self.bin / "pg_resetwal", "--force", "--next-transaction-id=2000", "--next-oid=20000", top / "a")
         (top / "a/postgresql.conf").write_text(
             f"listen_addresses='127.0.0.1'\nunix_socket_directories='{top}'\nshared_buffers=2MB\n"
             f"fsync=off\nautovacuum=off\nssl=on\nssl_cert_file='{top}/host.crt'\nssl_key_file='{top}/host.key'\n"
+            "wal_init_zero=off\n"
             f"wal_keep_size=64MB\narchive_mode=on\narchive_command='{' '.join(pgbackrest)} archive-push %p'\n"
         )
+        # A standby refuses the wal_level that pg_resetwal has left. One start replaces it.
+        run(self.bin / "postgres", "--single", "-D", top / "a", "postgres", input="")
         run("cp", "--archive", top / "a", top / "b")
         run("touch", top / "b/standby.signal")
         (top / "b/postgresql.auto.conf").write_text(
@@ -63,7 +68,16 @@ class Cluster:
         run(*pgbackrest, "backup", "--start-fast")
         last = self.switch_wal()
         self.until("a", f"SELECT last_archived_wal = '{last}' FROM pg_stat_archiver")
-        self.until("a", "SELECT state = 'streaming' FROM pg_stat_replication")
+        self.until(
+            "a", "SELECT state = 'streaming' AND flush_lsn >= pg_current_wal_flush_lsn() FROM pg_stat_replication"
+        )
+        self._shrink_wal(last)
+
+    def _shrink_wal(self, last: str) -> None:
+        """Free the disk space of the zeros in the segments up to ``last``. No server may still write to them."""
+        for segment in self.folder.glob(f"?/pg_wal/{'?' * 24}"):
+            if segment.name <= last:
+                subprocess.run(["fallocate", "--dig-holes", segment], check=True)
 
     def _describe(self) -> None:
         top = self.folder
@@ -158,11 +172,20 @@ def write_inventory(path: Path, clusters: t.Sequence[Cluster]) -> None:
     path.write_text(yaml.safe_dump(groups))
 
 
+def create_template(data: Path) -> None:
+    """A small data directory without a system identifier. A copy costs much less than initdb."""
+    run(PROGRAMS[-1], "--auth=trust", "--no-sync", "--locale=C", data)
+    smaller = "ALTER DATABASE template1 IS_TEMPLATE false\nDROP DATABASE template1\n"
+    run(PROGRAMS[-1].with_name("postgres"), "--single", "-F", "-D", data, "postgres", input=smaller)
+    run("truncate", "--size=0", data / "global/pg_control", *data.glob("pg_wal/0*"))
+
+
 @contextlib.contextmanager
 def real_fleet(size: int) -> t.Iterator[list[Cluster]]:
     with contextlib.ExitStack() as left:
         top = Path(left.enter_context(tempfile.TemporaryDirectory(prefix="fleet-")))
         shutil.chown(top, "postgres")
+        create_template(top / "template")
         clusters = [
             Cluster(top / f"db{number:03}", [left.enter_context(local_port.reserved()) for _member in range(2)])
             for number in range(size)

@@ -13,7 +13,7 @@ import re
 import tempfile
 import zlib
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase
 from pathlib import Path
 
@@ -21,6 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle, signature
 
+DIRECTORY = "/var/lib/fraiseql-resilience-evidence"
 #: Number of folders of each operation to read, the newest first.
 NEWEST = 100
 #: Bytes of the largest file that is unpacked.
@@ -42,6 +43,23 @@ def newest(directory: Path, cluster: str, operations: Sequence[str]) -> list[Pat
             if counted[name["operation"]] <= NEWEST:
                 found.append(manifest.parent)
     return found
+
+
+def missing(directory: Path, cluster: str, operations: Sequence[str], known: Collection[str]) -> dict[str, Packed]:
+    """The folders of :func:`newest` that the control node does not have, by name."""
+    with owned_files.refusing(directory, "read"), owned_files.as_owner(directory / "folder", reading=True):
+        return {path.name: pack(path) for path in newest(directory, cluster, operations) if path.name not in known}
+
+
+def receive(directory: Path, cluster: str, folders: Mapping[str, Packed]) -> list[str]:
+    """Add the folders that a host of the cluster has sent. Returns the names of the new folders.
+
+    :raises InputError: a folder belongs to another cluster. In a fleet, it would change that cluster's status.
+    """
+    for name in filter(None, map(FOLDER.fullmatch, folders)):
+        if name["cluster"] != cluster:
+            raise InputError(f"a host of {cluster} has sent evidence of another cluster", given=name[0])
+    return [name for name, packed in folders.items() if add(directory, name, packed)]
 
 
 def pack(folder: Path) -> Packed:

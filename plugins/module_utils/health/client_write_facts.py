@@ -20,7 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import conninfo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import TELLING, psql
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.client_write_rules import (
     READ_ONLY,
     REJECTED,
@@ -31,6 +31,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.health.client_
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.member_facts import LookFailed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.network_facts import get
+from ansible_collections.fraiseql.resilience.plugins.module_utils.probe import rows_facts
 
 #: All names are looked up in pg_catalog only: the owner of the database may have defined functions of the same name.
 SCRIPT = """
@@ -61,6 +62,22 @@ PREFIX = re.compile(r"^(psql:\s*)?(<stdin>:\d+:\s*)?((error|ERROR|FATAL):\s*)?")
 POOLER = re.compile(r"server login has been failing, cached error: (.*) \(server_login_retry\)")
 
 Gateway = Mapping[str, t.Any]
+
+
+def look_as_asked(params: dict[str, t.Any], run: Runner) -> dict[str, t.Any]:
+    """Like :func:`look`, with the options of a module. The observer's gateway and login are the defaults."""
+    gateways, given = params["gateways"], params["login"]
+    if given is None or not gateways:
+        login = rows_facts.Observer.read(params["descriptor"]).connection()
+        gateways = gateways or [{"name": login["host"], "host": login["host"], "port": login["port"]}]
+    if given is not None:
+        login = {
+            "dbname": given["database"], "user": given["user"], "sslmode": given["sslmode"],
+            "connect_timeout": rows_facts.CONNECT_TIMEOUT, "password": given["password"],
+        }  # fmt: skip
+    if params["timeout"] <= 0:
+        raise InputError("timeout must be more than 0", given=params["timeout"])
+    return look(run, gateways, login, params["roles"], seconds=params["timeout"])
 
 
 def look(

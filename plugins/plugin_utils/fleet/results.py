@@ -17,31 +17,32 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.fleet_rules import Attention, Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Prepared, Steps, events
 
-#: What playbooks/tasks/status_*.yml register on the hosts of each function, in order.
-REGISTERED: t.Final = {"observers": ("writes", "cluster"), "repositories": ("window", "forecast")}
+#: What playbooks/tasks/status_*.yml register on the hosts of each function.
+REGISTERED: t.Final = {"observers": "status_observed", "repositories": "status_stored"}
+NOT_RUN: t.Final = "Ansible ran no task on this host. --limit may exclude it"
 
 
 def status(cluster: str, hosts: Mapping[str, Sequence[str]], hostvars: Mapping[str, t.Any]) -> Entry:
     """The status that earlier plays have registered on the cluster's first observer."""
     first = hosts["observers"][0]
-    ready = hostvars[first].get("ready", {"msg": f"Ansible ran no task on {first}. --limit may exclude this host"})
+    ready = hostvars[first].get("ready", {"msg": f"{first}: {NOT_RUN}"})
     errors = list(_errors(hosts, hostvars))
     if "status" not in ready:
-        return fleet_rules.unread("status", cluster, [ready["msg"], *errors])
+        return fleet_rules.unread("status", cluster, dict.fromkeys([ready["msg"], *errors]))
+    for host in hosts["observers"]:
+        seen = hostvars[host].get(REGISTERED["observers"], {}).get("cluster", {}).get("cluster", cluster)
+        if seen != cluster:
+            return fleet_rules.unread("status", cluster, [f"{host} observes the cluster {seen}, not {cluster}"])
     return fleet_rules.of_status(ready["status"], ready["screen"], errors)
 
 
 def _errors(hosts: Mapping[str, Sequence[str]], hostvars: Mapping[str, t.Any]) -> Iterator[str]:
-    """The first error of each host. Later errors follow from the first."""
-    copies = hostvars[hosts["observers"][0]].get("evidence_copies", {}).get("results", ())
-    for function, names in REGISTERED.items():
+    """Why hosts gave no answer, or only a part of it."""
+    for function, name in REGISTERED.items():
         for host in hosts[function]:
-            answers = filter(None, map(hostvars[host].get, names))
-            wrong = next((one for one in answers if one.get("failed") or one.get("unreachable")), None)
-            if wrong is not None:
-                yield f"{host}: {wrong.get('msg', 'no answer').removeprefix('Task failed: ')}"
-            else:
-                yield from (one["problem"] for one in copies if "problem" in one and one["copies_host"] == host)
+            answer = hostvars[host].get(name, {"msg": NOT_RUN})
+            for problem in answer.get("problems", [answer.get("msg", "no answer")]):
+                yield f"{host}: {str(problem).removeprefix('Task failed: ')}"
 
 
 def verification(cluster: str, steps: Steps, seconds: int, *, check: bool) -> Entry:

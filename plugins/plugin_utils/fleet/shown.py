@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 import json
 import os
+import re
 import textwrap
 import typing as t
 from pathlib import Path
@@ -35,7 +36,8 @@ def screen(summary: Facts) -> list[str]:
             lines += [f"  {one['cluster']}: {one['verdict']}", *(textwrap.indent(text, "    ") for text in said)]
             lines += [f"    Next: {one['next_command']}"] if one["next_command"] else []
         lines += [f"  {line}" for line in textwrap.wrap(", ".join(quiet), 110, break_on_hyphens=False)]
-    return lines
+    # Hosts supply the reasons. With control characters, one host could overwrite the lines of other clusters.
+    return [re.sub(r"[\x00-\x09\x0b-\x1f\x7f-\x9f]", " ", line) for line in lines]
 
 
 def write(summary: Facts, directory: Path) -> Path:

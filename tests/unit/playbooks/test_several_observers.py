@@ -47,7 +47,9 @@ def test_the_status_comes_from_an_observer_that_could_read_the_cluster(tmp_path:
     ]
     groups = {
         f"resilience_observers_{name}": {
-            "hosts": {host: {} if found is None else {"cluster": found} for host, found in told.items()}
+            "hosts": {
+                host: {} if found is None else {"status_observed": {"cluster": found}} for host, found in told.items()
+            }
         }
         for name, (told, _counts) in CLUSTERS.items()
     }

@@ -10,8 +10,8 @@ import shutil
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.action import readiness_info
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import asked_forecast
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
-from ansible_collections.fraiseql.resilience.plugins.modules import recovery_forecast
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.screen import screen
 
@@ -78,7 +78,7 @@ def test_the_screen_shows_verifications_and_forecasts(tmp_path: Path) -> None:
         ],
     }  # fmt: skip
     now = readiness_info.datetime(2026, 11, 23, 3, tzinfo=readiness_info.timezone.utc)
-    forecast = recovery_forecast.act(records, now.timestamp())
+    forecast = asked_forecast.act(records, now.timestamp())
     status = readiness_info.readiness_rules.judge(None, None, [], {"rto_seconds": 3600}, now, 30, forecast)
     lines = [" ".join(line.split()) for line in screen({"cluster": "orders", **status})]
     assert "repository 1 standard 20261120-020000F 3.0 passed" in lines

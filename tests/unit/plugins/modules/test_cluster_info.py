@@ -10,6 +10,7 @@ from dataclasses import replace
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import state_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import Engine
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import Member, Standing
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
@@ -32,7 +33,7 @@ ENGINE = Engine(
 
 
 def seen(members: list[Member], engine: Engine | None = None, tolerated: t.Sequence[str] = ()) -> dict[str, t.Any]:
-    return cluster_info.as_result({"cluster": "orders"}, members, engine, tolerated)
+    return state_facts.as_result({"cluster": "orders"}, members, engine, tolerated)
 
 
 def test_the_result_names_the_primary_and_each_lag() -> None:
@@ -46,10 +47,10 @@ def test_after_a_failover_only_the_named_hazards_count() -> None:
     lost = Member("pg-a9", "a", Standing.REFUSED, "Connection refused")
     facts = {"cluster": "orders"}
     counted = ["no_primary", "two_primaries"]
-    assert cluster_info.as_result(facts, [PRIMARY, lost], None)["verdict"] == "failed"
-    found = cluster_info.as_result(facts, [PRIMARY, lost], None, counted=counted)
+    assert state_facts.as_result(facts, [PRIMARY, lost], None)["verdict"] == "failed"
+    found = state_facts.as_result(facts, [PRIMARY, lost], None, counted=counted)
     assert (found["verdict"], len(found["hazards"])) == ("passed", 1)
-    assert cluster_info.as_result(facts, [STANDBY, lost], None, counted=counted)["verdict"] == "failed"
+    assert state_facts.as_result(facts, [STANDBY, lost], None, counted=counted)["verdict"] == "failed"
 
 
 def test_without_a_primary_there_is_no_lag() -> None:

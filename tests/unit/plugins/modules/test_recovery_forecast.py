@@ -11,8 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import records
-from ansible_collections.fraiseql.resilience.plugins.modules import recovery_forecast
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import asked_forecast, records
 
 NOW = 1_795_000_000.0
 GIB = 2**30
@@ -39,9 +38,9 @@ def host(folder: Path, verifications: int = 3) -> Path:
 
 
 def act(folder: Path, *, check_mode: bool = False, **given: t.Any) -> dict[str, t.Any]:
-    params = {name: option.get("default") for name, option in recovery_forecast.argument_spec().items()}
+    params = {name: option.get("default") for name, option in asked_forecast.argument_spec().items()}
     params |= {"stanza": "orders", "directory": str(folder), "objectives": {"rto_seconds": 60}, "repos": [1]}
-    return recovery_forecast.act(params | given, NOW, check_mode=check_mode)
+    return asked_forecast.act(params | given, NOW, check_mode=check_mode)
 
 
 WINDOWS = [
@@ -95,4 +94,4 @@ def test_the_repositories_come_from_the_hosts_configuration(
     descriptor = tmp_path / "repository.json"
     if there:
         descriptor.write_text(json.dumps({"repos": [1, 2]}))
-    assert recovery_forecast.repos_of({"repos": given}, descriptor) == repos
+    assert asked_forecast.repos_of({"repos": given}, descriptor) == repos

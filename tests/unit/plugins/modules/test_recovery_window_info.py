@@ -16,9 +16,8 @@ import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import keys_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window, keys_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import segment_name
-from ansible_collections.fraiseql.resilience.plugins.modules import recovery_window_info
 
 
 class Host:
@@ -56,12 +55,12 @@ class Host:
         return Completed(("pgbackrest",), 0, json.dumps(words), "", 0.1)
 
     def act(self, target: dict[str, t.Any] | None = None, **given: t.Any) -> dict[str, t.Any]:
-        spec = recovery_window_info.argument_spec()
+        spec = asked_window.argument_spec()
         params = {name: option.get("default") for name, option in spec.items()} | {"stanza": "lab", "read_wal": False}
         if target is not None:
             options = spec["target"]["options"]
             params["target"] = {name: option.get("default") for name, option in options.items()} | target
-        return recovery_window_info.act(params | given, self)
+        return asked_window.act(params | given, self)
 
 
 def test_a_complete_repository_passes_and_its_window_is_returned() -> None:
@@ -114,4 +113,4 @@ def test_an_invalid_target_is_refused_before_a_repository_is_read() -> None:
 
     params = {"target": {"type": "time", "value": "2026-11-23 10:00:00", "exclusive": False, "timeline": None}}
     with pytest.raises(InputError, match="offset"):
-        recovery_window_info.act(params, run)
+        asked_window.act(params, run)

@@ -24,8 +24,8 @@ import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window
 from ansible_collections.fraiseql.resilience.plugins.modules import (
-    recovery_window_info,
     s3_repository_info,
     s3_repository_restore,
 )
@@ -145,11 +145,11 @@ class Cluster:
         )  # fmt: skip
 
     def window(self) -> dict[str, t.Any]:
-        params = {name: option.get("default") for name, option in recovery_window_info.argument_spec().items()}
+        params = {name: option.get("default") for name, option in asked_window.argument_spec().items()}
         given = {"stanza": "lab", "bin_dir": str(PROGRAMS[-1].parent)}
         os.environ["PGBACKREST_CONFIG"] = self.environment["PGBACKREST_CONFIG"]
         try:
-            return recovery_window_info.act({**params, **{k: v for k, v in given.items() if k in params}}, command.run)
+            return asked_window.act({**params, **{k: v for k, v in given.items() if k in params}}, command.run)
         finally:
             del os.environ["PGBACKREST_CONFIG"]
 

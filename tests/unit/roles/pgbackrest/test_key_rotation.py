@@ -29,6 +29,7 @@ from ansible.plugins.test.core import version_compare
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import (
+    asked_window,
     lost_repository,
     pgbackrest,
     rotation_rules,
@@ -37,7 +38,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.gen
 from ansible_collections.fraiseql.resilience.plugins.modules import (
     pgbackrest_backup,
     pgbackrest_stanza,
-    recovery_window_info,
 )
 
 TOP = Path(__file__).resolve().parents[4]
@@ -267,7 +267,7 @@ class Site:
     def look(self, lsn: str | None = None) -> dict[str, t.Any]:
         target = {"type": "lsn", "value": lsn, "exclusive": False, "timeline": None, "repo": None} if lsn else None
         params = {"stanza": STANZA, "target": target, "require": False, "read_wal": True, "bin_dir": str(self.bin)}
-        return recovery_window_info.act(params | {"user": USER, "timeout": LIMIT}, self.runner("repo"))
+        return asked_window.act(params | {"user": USER, "timeout": LIMIT}, self.runner("repo"))
 
     def row(self) -> tuple[int, str]:
         """Commit a row. Returns its number, and the position after it."""

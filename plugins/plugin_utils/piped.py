@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Call a function of module_utils on a host, without Ansible's module library. Control node only.
+
+For each module, a host compiles that library and our sources twice. This takes longer than reading a status. Here, the
+host's Python gets only our sources, on standard input. Nothing is installed or cached on the host.
+"""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import json
+import re
+import typing as t
+import zlib
+from collections.abc import Callable
+
+from ansible.plugins.action import ActionBase
+
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import packed, shell
+
+Result = dict[str, t.Any]
+
+PACKAGE: t.Final = ".".join(packed.PACKAGE.parts)
+IMPORT: t.Final = re.compile(rf"from ({re.escape(PACKAGE)}[\w.]*) import (\([^)]*|.*)")
+#: What the host runs. Each name has a source text, which is empty for a package.
+PROGRAM: t.Final = """
+import base64, importlib, importlib.machinery, json, os, sys, zlib
+sources, module, function, params = json.loads(zlib.decompress(base64.b64decode({payload!r})))
+
+class Sources:
+    def find_spec(self, name, path, target=None):
+        return importlib.machinery.ModuleSpec(name, self, is_package=True) if name in sources else None
+    def create_module(self, spec):
+        return None
+    def exec_module(self, module):
+        exec(compile(sources[module.__name__], module.__name__, "exec"), vars(module))
+
+os.umask(0o022)
+sys.meta_path.insert(0, Sources())
+print(json.dumps(getattr(importlib.import_module(module), function)(params)))
+"""
+
+
+def call(action: ActionBase, function: Callable[[Result], Result], params: Result, variables: Result) -> Result | None:
+    """The function's result on the host of ``action``. None without pipelining, or if the call has failed.
+
+    After None, run the function as a module: Ansible then finds Python and explains errors. So the function must be
+    safe to repeat.
+    """
+    if not action._is_pipelining_enabled("new"):
+        return None
+    named = str(action._templar.template(variables.get("ansible_python_interpreter", "auto")))
+    python = "/usr/bin/python3" if named.startswith("auto") else named
+    # -I: import nothing from the working directory. -S: the sources need only the standard library.
+    command = shell.marked(f"{action._compute_environment_string()} {python} -I -S -")
+    ended = action._low_level_execute_command(command, in_data=program(function, params))
+    answer = shell.answer_in(str(ended["stdout"]))
+    with contextlib.suppress(ValueError):
+        if answer is not None and answer.rc == 0:
+            return dict(json.loads(answer.stdout))
+    action._display.vvv(f"{python} gave no result, so the module runs instead: {answer or ended}")
+    return None
+
+
+def program(function: Callable[[Result], Result], params: Result) -> bytes:
+    """A Python program that prints the function's result as JSON."""
+    payload = json.dumps([_sources(function.__module__), function.__module__, function.__name__, params])
+    return PROGRAM.format(payload=base64.b64encode(zlib.compress(payload.encode(), 1))).encode()
+
+
+def _sources(module: str) -> dict[str, str]:
+    """The module, all that it imports from module_utils, and their packages."""
+    found: dict[str, str] = {}
+    wanted = {module}
+    while wanted:
+        name = wanted.pop()
+        path = packed.MODULE_UTILS / f"{name.removeprefix(f'{PACKAGE}.').replace('.', '/')}.py"
+        if name not in found and path.is_file():
+            found[name] = path.read_text(encoding="utf-8")
+            for origin, names in IMPORT.findall(found[name]):
+                wanted |= {origin, *(f"{origin}.{one}" for one in re.findall(r"\w+", names))}
+    return {name[: dot.start()]: "" for name in found for dot in re.finditer(r"\.", name)} | found
