@@ -49,7 +49,7 @@ def newest(directory: Path, cluster: str, operations: Sequence[str], since: str 
 
 
 def missing(
-    directory: Path, cluster: str, operations: Sequence[str], known: Collection[str], since: str = ""
+    directory: Path, cluster: str, operations: Sequence[str], known: Collection[str], since: str | None = None
 ) -> dict[str, Packed]:
     """The folders of :func:`newest` that the control node does not have, by name."""
     with owned_files.refusing(directory, "read"), owned_files.as_owner(directory / "folder", reading=True):
