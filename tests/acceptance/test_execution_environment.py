@@ -18,7 +18,7 @@ import yaml
 from lab_hosts import Lab
 from rounds import PLAY_SECONDS, TOP, Bench
 
-from ansible_collections.fraiseql.resilience.plugins.modules.evidence_copies import DIRECTORY
+from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.copies import DIRECTORY
 
 pytestmark = pytest.mark.usefixtures("built")
 
