@@ -5,3 +5,4 @@ minor_changes:
   - configure - the deadline of the automatic undo follows from how long the checks take.
 bugfixes:
   - "``make setup`` works with Debian 12's own Python."
+  - configure - change an application whose ``application_files`` contain a directory.

@@ -16,7 +16,7 @@
         application_files: "{{ files | map(attribute='dest') if runs_application else [] }}"
       vars:
         runs_application: "{{ 'application' in configure_roles }}"
-        files: "{{ application_files | default([]) + application_secret_files | default([]) }}"
+        files: "{{ application_files | default([]) | rejectattr('directory', 'defined') + application_secret_files | default([]) }}"
       register: configure_armed
 
     - name: configure_host | Postpone the automatic undo on hosts that are already changed
