@@ -1,7 +1,7 @@
 ---
 security_fixes:
   - >-
-    status, drill_summary, gameday, training, availability_report and the operations' metrics - verify the signature of evidence. Without
+    status, drill_summary, exercise, training, availability_report and the operations' metrics - verify the signature of evidence. Without
     a trusted signature, evidence is ``unknown``, with the reason and without figures. Trusted keys are those in
     ``resilience_evidence_allowed_signers``, or else the public half of ``resilience_evidence_key``.
   - >-

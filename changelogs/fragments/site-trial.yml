@@ -2,6 +2,6 @@
 minor_changes:
   - site - a running cluster gets a new configuration with the steps of ``configure``, so the hosts undo a bad change.
   - configure - also change monitoring, and pgBackRest on the repository host.
-  - configure - the deadline of the automatic undo follows from how long the checks take.
+  - configure - the deadline of the automatic undo depends on how long the checks take.
 bugfixes:
   - "``make setup`` works with Debian 12's own Python."
