@@ -25,7 +25,7 @@
           vars:
             members: []
 
-        - name: site_running | Store in a variable what prevents a test with clients
+        - name: site_running | Record why an automatic undo is not possible
           ansible.builtin.set_fact:
             site_obstacle: >-
               {{ 'this run also changes: ' ~ rebuilt | join(', ') if rebuilt

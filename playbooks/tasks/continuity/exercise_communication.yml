@@ -5,7 +5,7 @@
     cluster: "{{ resilience_cluster }}"
   register: plan
 
-- name: continuity | exercise_communication | Check the answers by hand before a message is sent
+- name: continuity | exercise_communication | Check resilience_exercise_answers before a message is sent
   fraiseql.resilience.exercise: &judged
     kind: communication
     cluster: "{{ resilience_cluster }}"

@@ -86,7 +86,7 @@ def add(directory: Path, name: str, packed: Packed) -> bool:
     :raises RefusedError: the directory has other evidence of this name, or cannot be written.
     """
     if not FOLDER.fullmatch(name) or any({"", ".", ".."} & set(path.split("/")) or "\0" in path for path in packed):
-        raise InputError("this folder has a name that evidence cannot have, or contains one", given=repr(name))
+        raise InputError("the evidence folder or one of its files has an invalid name", given=repr(name))
     target = directory / name
     owned_files.make_directory(directory, mode=0o700)
     with owned_files.refusing(target, "written"), owned_files.as_owner(target):

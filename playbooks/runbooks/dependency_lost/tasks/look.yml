@@ -1,7 +1,7 @@
 ---
 # Included on the observer. Asks the health agent on each host of the application, until the external services answer there and the
 # application is ready. Needs: within, in seconds. Sets: dependency_checks.
-- name: look | Store in a variable until when the external services may return
+- name: look | Set the deadline for the external services
   ansible.builtin.set_fact:
     dependencies_awaited: "{{ now().timestamp() + within | int }}"
 
