@@ -22,6 +22,7 @@ from fastapi import FastAPI, Response
 from fraiseql.fastapi import FraiseQLConfig, create_fraiseql_app
 from fraiseql.fastapi.app import create_db_pool
 from fraiseql.fastapi.dependencies import get_db_pool, set_db_pool
+from fraiseql.graphql.passthrough_context import PassthroughExecutionContext
 from graphql import GraphQLResolveInfo
 from openfeature.contrib.tools.flagd.core import FlagdCore
 
@@ -41,6 +42,19 @@ flags = FlagdCore()
 rates = httpx.AsyncClient(timeout=2, trust_env=False)
 #: The only feature flag, and the exchange rate while this flag is off.
 LIVE_RATE, FIXED_RATE = "live_rate", 1.0
+
+
+def execute_field(context: t.Any, parent: t.Any, *more: t.Any) -> t.Any:
+    """FraiseQL 0.5.3 wraps a resolver again for each request. After 1000 requests, all end with a RecursionError."""
+    resolvers = [(field, field.resolve) for field in parent.fields.values()]
+    try:
+        return wrap_and_execute(context, parent, *more)
+    finally:
+        for field, resolve in resolvers:
+            field.resolve = resolve
+
+
+wrap_and_execute, PassthroughExecutionContext.execute_field = PassthroughExecutionContext.execute_field, execute_field
 
 
 def load_flags() -> None:
