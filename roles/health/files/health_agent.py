@@ -51,6 +51,8 @@ FIRST_INHERITED_SOCKET = 3
 REPLACED_SECONDS = 2.0
 #: Seconds after which a connection without a request is closed.
 SILENT_SECONDS = 10.0
+#: An agent that ends still answers its connected clients for this long.
+LAST_REQUEST_SECONDS = 1.0
 #: A request as load balancers send it: complete, without a body, and the last one of its connection.
 PLAIN = re.compile(
     rb"(GET|HEAD|OPTIONS) (/[\w/-]*)(?:\?([\w=&-]*))? HTTP/1\.(?:0|1(?=[^\0]*\nconnection: *close\r))\r\n"
@@ -221,6 +223,10 @@ def server(application: Application, tls: t.Mapping[str, t.Any] | None, ended: a
         async def main_loop(self) -> None:
             """Wait for the end without uvicorn's ten ticks a second. They only keep a header with the date current."""
             await ended.wait()
+            # uvicorn would reset a connection that was just accepted, and whose request is still on its way.
+            for door in self.servers:
+                door.close()
+            await asyncio.gather(*(door.emptied() for door in self.servers))
 
     config = uvicorn.Config(
         application,
@@ -261,6 +267,11 @@ class Crowd:
             with contextlib.suppress(OSError):
                 oldest.shutdown(socket.SHUT_RDWR)
 
+    async def gone(self, seconds: float) -> None:
+        """Wait until the present clients have disconnected, but no longer than this."""
+        if serving := [task for held in self._held.values() for task in held.values()]:
+            await asyncio.wait(serving, timeout=seconds)
+
     def _forget(self, address: str, connection: socket.socket) -> None:
         held = self._held.get(address, {})
         if held.pop(connection, None) is not None:
@@ -289,6 +300,9 @@ class Door:
 
     def close(self) -> None:
         self._loop.remove_reader(self._listening)
+
+    async def emptied(self) -> None:
+        await self._crowd.gone(LAST_REQUEST_SECONDS)
 
     async def wait_closed(self) -> None:
         """Do nothing: uvicorn closes the connections."""
