@@ -59,10 +59,16 @@ BOUND_BY_OPERATION: t.Final = {
     "rotate_repository_key": KEYS,
 }  # fmt: skip
 #: What these operations write depends on all variables of these roles.
-OF_ROLES: t.Final = ("application_", "gateway_", "health_", "pgbackrest_", "postgresql_", "replication_")
+OF_ROLES: t.Final = (
+    "application_", "gateway_", "health_", "monitoring_", "patroni_", "pgbackrest_", "postgresql_", "replication_",
+    "responder_",
+)  # fmt: skip
 BOUND_BEGIN_BY_OPERATION: t.Final = {"configure": OF_ROLES, "rotate_passwords": OF_ROLES}
 #: A variable, or a part of one, that holds a secret.
-SECRET = re.compile(r"(?:password|passphrase|secret|token|s3_key|application_environment|application_secret_files)$")
+SECRET = re.compile(
+    r"(?:password|passphrase|secret|token|s3_key|application_environment|application_secret_files"
+    r"|monitoring_receivers|monitoring_watchdog_url)$"
+)
 
 #: Operations and drill scenarios that may lose data with any parameters.
 LOSING = frozenset({"restore_commit", "retire_repository_key"})
