@@ -13,7 +13,7 @@ import yaml
 
 ROLES = Path(__file__).resolve().parents[3] / "roles"
 #: The roles whose files the playbook configure writes.
-CONFIGURED = ("cluster", "postgresql", "pgbackrest", "replication", "gateway", "health")
+CONFIGURED = ("cluster", "postgresql", "pgbackrest", "replication", "gateway", "health", "monitoring")
 LOG = """2026-12-24 10:00:00,000 p=1 u=root n=ansible INFO| TASK [Check that clients can write after the change] ***
 2026-12-24 10:00:01,500 p=1 u=root n=ansible INFO| fatal: [pg-a2]: FAILED! => {"changed": false}
 2026-12-24 10:00:01,600 p=1 u=root n=ansible INFO| TASK [configure_host | Restore the host's old configuration] ***

@@ -53,6 +53,6 @@ def test_probe_clients_wait_as_long_as_the_gateway_allows(path: Path) -> None:
 
 
 def test_operations_without_failures_are_found() -> None:
-    assert {"switchover", "failback", "planned_switchover", "rotate_certificates", "configure"} <= {
+    assert {"switchover", "failback", "planned_switchover", "rotate_certificates", "configuration_trial"} <= {
         path.stem for path in STRICT
     }

@@ -89,7 +89,7 @@ def test_each_playbook_copies_the_evidence_that_it_seals() -> None:
 
 @pytest.mark.parametrize(("name", "path"), [("../up", "a"), (NAME, "../../a"), (NAME, "/a"), (f"{NAME}/..", "a")])
 def test_no_name_leads_out_of_the_directory(tmp_path: Path, name: str, path: str) -> None:
-    with pytest.raises(InputError, match="a name that evidence cannot have"):
+    with pytest.raises(InputError, match="has an invalid name"):
         copies.add(tmp_path, name, {path: ""})
 
 
