@@ -2,7 +2,7 @@
 # Changes the configuration on one host after the other. All hosts undo the change unless every check passes. Imported after the tasks of
 # begin.yml. Needs: trial_playbook, configure or site; trial_cluster, the cluster's name. If the name is empty, no play has hosts.
 - name: Plan the order of the hosts for the configuration change
-  hosts: &observer "{{ ['resilience_observer_' ~ trial_cluster] | select('in', groups) | join | default('!all', true) }}"
+  hosts: &observer "{{ ['resilience_observer_' ~ trial_cluster | default('')] | select('in', groups) | join | default('!all', true) }}"
   gather_facts: false
   tasks:
     - name: Record the Git commit of the inventory
@@ -39,7 +39,7 @@
 
 # A file with an error is refused here, before any host has changed. Hosts whose files stay the same are left out later.
 - name: Check the new configuration of all hosts
-  hosts: &changed "{{ ['resilience_configured_' ~ trial_cluster] | select('in', groups) | join(':') | default('!all', true) }}"
+  hosts: &changed "{{ ['resilience_configured_' ~ trial_cluster | default('')] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   check_mode: true
@@ -76,7 +76,7 @@
 # Members that must restart first are in the first group.
 - name: Change the configuration of one host after the other
   hosts: >-
-    {{ ['resilience_first_' ~ trial_cluster, 'resilience_configured_' ~ trial_cluster]
+    {{ ['resilience_first_' ~ trial_cluster | default(''), 'resilience_configured_' ~ trial_cluster | default('')]
        | select('in', groups) | join(':') | default('!all', true) }}
   gather_facts: false
   serial: 1

@@ -412,7 +412,7 @@ def test_no_play_names_a_group_that_may_be_missing(tmp_path: Path, monkeypatch: 
     groups = {name: {"hosts": {name: {}}} for name in names}
     hosts.write_text(yaml.safe_dump(groups), encoding="utf-8")
     inventory = InventoryManager(DataLoader(), [str(hosts)])
-    known = {"groups": inventory.get_groups_dict(), "resilience_cluster": "all", "trial_cluster": ""}
+    known = {"groups": inventory.get_groups_dict(), "resilience_cluster": "all"}
     wrong = []
     for path in sorted((TOP / "playbooks").rglob("*.yml")):
         for play in tasks_of(load(path)):

@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import status_facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
 
-EXAMPLES = Path(__file__).resolve().parents[4] / "docs" / "examples"
+SAMPLES = Path(__file__).resolve().parents[4] / "docs" / "examples"
 DRILL = "20261123T140637Z-drill-lab"
 #: Notes its first argument. As the host "broken", it runs only modules.
 PYTHON = f"""#!/bin/sh
@@ -40,7 +40,7 @@ def test_each_way_returns_the_readable_parts_and_the_evidence(tmp_path: Path, ho
         "ansible_pipelining": host != "plain",
     }
     options = {
-        "function": "observer", "cluster": "lab", "copies": str(EXAMPLES), "descriptor": "/missing.json",
+        "function": "observer", "cluster": "lab", "copies": str(SAMPLES), "descriptor": "/missing.json",
         "gateways": [{"name": "gw-drill", "host": str(tmp_path), "port": 1}],
         # The name of the evidence contains this password.
         "login": {"user": "app", "database": "app", "password": "drill"},
@@ -80,5 +80,5 @@ def test_the_piped_program_needs_only_the_standard_library(function: str) -> Non
 
 def test_a_host_cannot_send_evidence_of_another_cluster(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="another cluster"):
-        copies.receive(tmp_path, "orders", {DRILL: copies.pack(EXAMPLES / DRILL)})
+        copies.receive(tmp_path, "orders", {DRILL: copies.pack(SAMPLES / DRILL)})
     assert list(tmp_path.iterdir()) == []
