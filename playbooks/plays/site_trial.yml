@@ -26,7 +26,7 @@
         file: ../tasks/site_running.yml
         apply:
           delegate_to: "{{ observer }}"
-      when: not ansible_check_mode and inventory_hostname == asks and ruled_out == ''
+      when: not ansible_check_mode and inventory_hostname == asks and ruled_out | length == 0
 
     - name: Warn that the hosts cannot undo a bad change
       ansible.builtin.debug:
@@ -35,11 +35,11 @@
         known: >-
           {{ ansible_play_hosts | select('in', groups[resilience_cluster]) | map('extract', hostvars)
              | map(attribute='__resilience_known.stdout', default='') | join }}
-      when: not ansible_check_mode and inventory_hostname == asks and obstacle != '' and 'cluster' in known
+      when: not ansible_check_mode and inventory_hostname == asks and obstacle | length > 0 and 'cluster' in known
       tags: [always]
 
     - name: Compare the files of a running cluster with the inventory
-      when: obstacle == ''
+      when: obstacle | length == 0
       block:
         - name: Find the roles that configure the host
           ansible.builtin.include_tasks: ../tasks/configure_roles.yml
