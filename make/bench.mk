@@ -10,6 +10,7 @@ BUSY ?=
 # ONLY=fleet_status starts 200 PostgreSQL servers, and takes 4 GB of disk.
 # ONLY=advice and ONLY=bad_changes count what `make acceptance ONLY=advice` and `make acceptance ONLY=bad_change` have recorded.
 # ONLY=continuity needs the evidence of `make drill`; RESILIENCE_EVIDENCE names another directory than evidence.
+# ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
 # Measurements that need no lab.

@@ -70,6 +70,8 @@ class Bench:
     lab: Lab
     folder: Path
     runs: int = 0
+    #: Whether other work runs on the machine.
+    busy: bool = False
 
     def argv(self, name: str) -> list[str]:
         """Return the command of a playbook: a name of the collection, or a file."""

@@ -181,7 +181,7 @@ def main() -> int:
     given = parser.parse_args()
     folder = TOP / "build" / "bench" / datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%SZ")
     (folder / "evidence").mkdir(parents=True)
-    bench = Bench(Lab(given.lab), folder)
+    bench = Bench(Lab(given.lab), folder, busy=given.busy)
     for name in given.only or MEASUREMENTS:
         if not given.busy:
             await_quiet()

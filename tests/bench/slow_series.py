@@ -18,12 +18,12 @@ NAME, SUBNET = "slow", "198.19.208.0/20"
 
 
 def passed(bench: Bench) -> Samples:
-    """Return how many of the drills passed."""
-    verdicts = drilled(bench.folder / "slow", "disasters")
+    """Return how many of the drills passed. On a busy machine, the other work gets half of the cores for itself."""
+    verdicts = drilled(bench.folder / "slow", "disasters", whole_cores=bench.busy)
     return {"drill_series_slow": float(sum(verdict == "passed" for verdict in verdicts.values()))}
 
 
-def drilled(folder: Path, *scenarios: str) -> dict[str, str]:
+def drilled(folder: Path, *scenarios: str, whole_cores: bool = False) -> dict[str, str]:
     """Return the verdict of each drill, by its scenario.
 
     :raises RoundFailed: the machine was not slow enough, or the series ended without a summary.
@@ -47,6 +47,7 @@ def drilled(folder: Path, *scenarios: str) -> dict[str, str]:
         NAME,
         "--report",
         str(folder / "load.json"),
+        *(["--whole-cores"] if whole_cores else []),
     ]
     subprocess.run(down, cwd=TOP, check=True)
     (folder / "load.json").unlink(missing_ok=True)

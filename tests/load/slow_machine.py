@@ -7,6 +7,8 @@
     slow_machine.py --lab resilience --report build/slow.json -- make drill SCENARIO=disasters
 
 The load is measured first. Where it is not real, the command does not start. Needs root and gcc.
+Other work takes half of the time of each core. With --whole-cores, it takes half of the cores instead. Then this work
+can be useful, for example other tests.
 Take a lab that is up already down first: its processes keep their fast fsync.
 """
 
@@ -15,6 +17,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import json
+import math
 import multiprocessing
 import os
 import statistics
@@ -26,11 +29,14 @@ import time
 import typing as t
 from pathlib import Path
 
+import psutil
+
 SOURCE = Path(__file__).with_name("slow_fsync.c")
 #: Path of the library in each host of the lab, and the file that makes the host's programs load it.
 LIBRARY = Path("usr/local/lib/slow_fsync.so")
 PRELOAD = Path("etc/ld.so.preload")
 LABEL = "fraiseql.resilience.lab"
+CORES: t.Final = sorted(os.sched_getaffinity(0))
 
 #: Share of the machine's CPU time that other work takes, and how much longer an fsync lasts.
 SHARE: t.Final = 0.5
@@ -55,17 +61,15 @@ class LoadError(Exception):
     """The machine is not as slow as requested."""
 
 
-def occupy(core: int, share: float, parent: int) -> None:
-    """Use this share of one core's time in slices of some milliseconds, with a higher priority than all other
-    programs.
-    """
+def occupy(core: int, share: float, niceness: int, parent: int) -> None:
+    """Use this share of one core's time in slices of some milliseconds."""
     os.sched_setaffinity(0, {core})
-    os.setpriority(os.PRIO_PROCESS, 0, -20)
-    # Linux may first share the CPU time among sessions. Without a session of its own, this process would raise the
+    os.setpriority(os.PRIO_PROCESS, 0, niceness)
+    # Linux may first share the CPU time among sessions. Without a session of its own, this process would change the
     # priority of all programs of the user who runs the tests. So an error ends it here.
     os.setsid()
     with contextlib.suppress(FileNotFoundError):
-        Path("/proc/self/autogroup").write_text("-20", encoding="ascii")
+        Path("/proc/self/autogroup").write_text(str(niceness), encoding="ascii")
     began = time.monotonic()
     # A killed parent cannot end this process.
     while os.getppid() == parent:
@@ -83,11 +87,13 @@ def cpu_seconds(pid: int) -> float:
 class Hogs:
     """Run one busy process for each core until the end of the ``with`` block."""
 
-    def __init__(self, share: float) -> None:
+    def __init__(self, share: float, cores: t.Sequence[int] = CORES, niceness: int = -20) -> None:
         self._processes = [
-            multiprocessing.Process(target=occupy, args=(core, share, os.getpid()), daemon=True)
-            for core in sorted(os.sched_getaffinity(0))
+            multiprocessing.Process(target=occupy, args=(core, share, niceness, os.getpid()), daemon=True)
+            for core in cores
         ]
+        #: The cores on which the command may run.
+        self.left = set(CORES)
 
     def __enter__(self) -> t.Self:
         for process in self._processes:
@@ -106,10 +112,25 @@ class Hogs:
 
     def share(self) -> float:
         """Return the share of the machine's CPU time that these processes have used since the last mark."""
-        return (self._seconds() - self._taken) / (time.monotonic() - self._began) / len(self._processes)
+        return (self._seconds() - self._taken) / (time.monotonic() - self._began) / len(CORES)
 
     def _seconds(self) -> float:
         return sum(cpu_seconds(process.pid or 0) for process in self._processes)
+
+
+class WholeCores(Hogs):
+    """Take a share of the cores from the command, and keep them busy whenever no other program does."""
+
+    def __init__(self, share: float) -> None:
+        self._cores = CORES[-math.ceil(share * len(CORES)) :]
+        super().__init__(1, self._cores, niceness=19)
+        self.left -= set(self._cores)
+        if not self.left:
+            raise LoadError("--whole-cores leaves no core for the command")
+
+    def _seconds(self) -> float:
+        times = psutil.cpu_times(percpu=True)
+        return sum(times[core].user + times[core].nice + times[core].system for core in self._cores)
 
 
 def compiled(folder: Path) -> Path:
@@ -189,14 +210,19 @@ def fast_servers(lab: str) -> list[str]:
     return sorted(set(found))
 
 
+def cores_of(lab: str) -> set[int]:
+    """Return the cores on which the hosts of the lab may run."""
+    return {core for root in hosts(lab).values() for core in os.sched_getaffinity(int(root.parent.name))}
+
+
 def demand(what: str, measured: float, wanted: float) -> None:
     if measured < wanted * (1 - TOLERANCE):
         raise LoadError(f"{what} is {measured:.2f}, and has to be {wanted:g}")
 
 
-def under_load(lab: str, share: float, command: t.Sequence[str]) -> dict[str, t.Any]:
+def under_load(lab: str, share: float, command: t.Sequence[str], *, whole_cores: bool = False) -> dict[str, t.Any]:
     """Run the command on a slow machine. Returns its exit code, and how slow the machine was."""
-    with tempfile.TemporaryDirectory(dir="/var/tmp") as name, Hogs(share) as hogs:
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as name, (WholeCores if whole_cores else Hogs)(share) as hogs:
         folder = Path(name)
         library = compiled(folder)
         time.sleep(MEASURED_SECONDS)
@@ -205,11 +231,14 @@ def under_load(lab: str, share: float, command: t.Sequence[str]) -> dict[str, t.
         demand("The time of an fsync, compared with the disk's own,", ratio, TIMES)
         hogs.mark()
         with SlowHosts(lab, library):
-            ended = subprocess.run(command, check=False).returncode
+            cores = ",".join(map(str, hogs.left))
+            ended = subprocess.run(["taskset", "--cpu-list", cores, *command], check=False).returncode
         taken = hogs.share()
     demand("The part of the CPU time that other work took during the command", taken, share)
     if fast := fast_servers(lab):
         raise LoadError(f"PostgreSQL on {', '.join(fast)} runs with a fast fsync")
+    if not cores_of(lab) <= hogs.left:
+        raise LoadError("The hosts of the lab run on all cores. --whole-cores needs Linux 6.2 or newer")
     return {"exit_code": ended, "cpu_share": round(taken, 3), "fsync_times": round(ratio, 2)}
 
 
@@ -217,11 +246,12 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--lab", default="resilience", help="name of the lab")
     parser.add_argument("--share", type=float, default=SHARE, help="part of the CPU time that other work takes")
+    parser.add_argument("--whole-cores", action="store_true", help="other work takes whole cores, not a part of each")
     parser.add_argument("--report", type=Path, help="file for the measured load and the command's exit code, as JSON")
     parser.add_argument("command", nargs="+")
     given = parser.parse_args()
     try:
-        found = under_load(given.lab, given.share, given.command)
+        found = under_load(given.lab, given.share, given.command, whole_cores=given.whole_cores)
     except LoadError as error:
         print(f"The machine is not slow: {error}.", file=sys.stderr)
         return 3
