@@ -13,6 +13,7 @@ Advice with a command becomes the error's `next_command`. Other advice is text f
 from __future__ import annotations
 
 import ast
+import functools
 import re
 import sys
 import typing as t
@@ -71,6 +72,7 @@ def given_with(message: str) -> Advice | None:
     return found if found.likeness(message) else None
 
 
+@functools.cache
 def all_advice() -> list[Advice]:
     """Return the advice in modules and plugins first, then in playbooks and roles."""
     found = [one for path in sorted((TOP / "plugins").rglob("*.py")) for one in in_python(path)]
