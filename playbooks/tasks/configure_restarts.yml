@@ -15,7 +15,7 @@
     - name: configure_restarts | Check that settings decrease on the primary first
       fraiseql.resilience.require:
         that: false
-        message: "{{ step.does }}"
+        message: "The primary must restart before its standbys: {{ step.does }}"
         next_playbook: "{{ step.playbook }}"
         next_variables: "{{ step.variables }}"
       vars:

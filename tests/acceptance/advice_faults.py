@@ -13,7 +13,7 @@ import threading
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
 
-from following import Fault, Scene
+from following import Fault, Scene, named
 from lab_hosts import eventually
 from rounds import Bench
 
@@ -210,3 +210,39 @@ def transaction_open(scene: Scene) -> t.Iterator[None]:
     finally:
         scene.lab.on(scene.observer).run("systemctl stop advice-client")
         scene.sql("primary", f"SELECT pg_terminate_backend(pid) {sleeping}")
+
+
+# Settings -------------------------------------------------------------------------------------------------------------
+
+
+def in_inventory(**variables: t.Any) -> Fault:
+    """The inventory has these variables, until a person removes them."""
+
+    @contextlib.contextmanager
+    def written(scene: Scene) -> t.Iterator[None]:
+        path = scene.lab.directory / "group_vars" / "lab" / "advice.json"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(named(scene, variables), encoding="utf-8")
+        try:
+            yield
+        finally:
+            path.unlink()
+
+    return written
+
+
+def in_unit(host: str, unit: str, line: str) -> Fault:
+    """A service of systemd has one more line."""
+    folder = f"/run/systemd/system/{unit}.service.d"
+    return changed(
+        host, f"mkdir -p {folder}; echo -e '[Service]\\n{line}' >{folder}/advice.conf; systemctl daemon-reload",
+        f"rm {folder}/advice.conf; systemctl daemon-reload",
+    )  # fmt: skip
+
+
+def moved_away(host: str, path: str) -> Fault:
+    return changed(host, f"mv {path} {path}.advice", f"rm -rf {path}; mv {path}.advice {path}")
+
+
+def service_stopped(host: str, unit: str) -> Fault:
+    return changed(host, f"systemctl stop {unit}", f"systemctl start {unit}")

@@ -33,8 +33,8 @@ LAB = {
     "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
     "resilience_evidence_directory": str(FOLDER / "evidence"),
 }  # fmt: skip
-#: These tests run last, because they change the lab's keys, passwords and certificates.
-LAST = ("test_advice_keys.py", "test_passwords.py", "test_rotation.py")
+#: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
+LAST = ("test_advice_keys.py", "test_passwords.py", "test_rotation.py", "test_advice_patroni.py")
 FAILED = pytest.StashKey[bool]()
 
 
@@ -42,7 +42,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if HERE in item.path.parents:
             item.add_marker(pytest.mark.acceptance)
-    items.sort(key=lambda item: item.path.name in LAST)
+    items.sort(key=lambda item: LAST.index(item.path.name) if item.path.name in LAST else -1)
 
 
 @pytest.hookimpl(wrapper=True)

@@ -11,7 +11,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
-from advice_faults import changed, locked, outside, person, run_elsewhere, unreachable_after_the_plan
+from advice_faults import changed, locked, moved_away, outside, person, run_elsewhere, unreachable_after_the_plan
 from following import (
     Case,
     Record,
@@ -212,6 +212,7 @@ CASES = (
             play("restore_table", SITE, table="postgres.public.orders", restore_time="2026-12-01 00:00:00+00"),
             play("baseline", SITE, incidents=[]),
             module("observer", SITE, "recovery_marker", name="advice", restore_point="advice"),
+            play("rotate_repository_key", SITE, around=moved_away("repository", CONFIGURATION)),
             module("primary", SITE, "pgbackrest_stanza", stanza="lab", state="checked"),
             play(BACKUP, repositories_group="safes", groups={"safes": ""}, around=repository_added),
         ),
@@ -235,6 +236,7 @@ CASES = (
     Case(
         settings_restored, name="configuration", asks=(
             play(SITE, around=SECOND_OF_THE_NAME),
+            play("configure", postgresql_max_connections=150, postgresql_restart_allowed=True),
             play("configure", configure_deadline_seconds=5, postgresql_max_connections=150),
         ),
     ),
@@ -275,9 +277,10 @@ CREATE SCHEMA till; GRANT USAGE, CREATE ON SCHEMA till TO advice_clerk; GRANT US
 CREATE TYPE till.colour AS ENUM ('red', 'green');
 CREATE TABLE till.orders (id int PRIMARY KEY, colour till.colour); INSERT INTO till.orders VALUES (1, 'red');
 CREATE SCHEMA desk AUTHORIZATION advice_clerk;
-CREATE TABLE desk.notes (id int PRIMARY KEY); INSERT INTO desk.notes VALUES (1)
+CREATE TABLE desk.notes (id int PRIMARY KEY); INSERT INTO desk.notes VALUES (1);
+CREATE SCHEMA bin; CREATE TABLE bin.paper (id int PRIMARY KEY)
 """
-NO_OWNERS = "DROP SCHEMA IF EXISTS till, desk CASCADE; DROP ROLE IF EXISTS advice_clerk, advice_guest"
+NO_OWNERS = "DROP SCHEMA IF EXISTS till, desk, bin CASCADE; DROP ROLE IF EXISTS advice_clerk, advice_guest"
 
 
 def test_a_table_gets_an_owner_that_can_have_it(lab: Lab, tmp_path: Path, record_property: Record) -> None:
@@ -298,6 +301,8 @@ def test_a_table_gets_an_owner_that_can_have_it(lab: Lab, tmp_path: Path, record
         advised = follow(scene, command(scene, play("restore_table", table="postgres.till.orders", **by)), chosen)
         advised += follow(scene, advised[-1].command.replace("<role>", "advice_clerk"), dropped)
         advised += follow(scene, command(scene, play("restore_table", table="postgres.desk.notes", **by)))
+        scene.sql("primary", "DROP TABLE bin.paper")
+        advised += follow(scene, command(scene, play("restore_table", table="postgres.bin.paper", **by)))
         record_property("advice", places(advised))
 
 

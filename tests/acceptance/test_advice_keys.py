@@ -8,11 +8,15 @@ from __future__ import annotations
 from pathlib import Path
 
 import renewal
-from advice_faults import stopped
+from advice_faults import changed, stopped
 from following import Record, Scene, command, follow, places, play, provoked, staged
 from lab_hosts import Lab, eventually
 
 ROTATE = "rotate_repository_key"
+#: A stand-in for df: all hosts of the lab share the machine's disk, which must not become full.
+DISK_FULL = changed(
+    "repository", "echo -e '#!/bin/sh\\necho 4096' | install /dev/stdin /usr/local/bin/df", "rm /usr/local/bin/df"
+)
 
 
 def lose_wal(scene: Scene) -> None:
@@ -38,6 +42,8 @@ def test_advice_leads_to_a_new_encryption_key(lab: Lab, tmp_path: Path, record_p
         with stopped("near")(scene):
             advised = provoked(scene, play(ROTATE, "rejoin"))
         advised += follow(scene, advised[-1].command)
+        advised += provoked(scene, play("retire_repository_key", ROTATE, retire_generation=key.earlier))
+        advised += provoked(scene, play(ROTATE, around=DISK_FULL))
         lose_wal(scene)
         found = provoked(scene, play("site", ROTATE))
         # The rotation asks for a full backup in each repository first, and then has to be run again.

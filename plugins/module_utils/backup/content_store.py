@@ -25,6 +25,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 NAME = re.compile(r"(\d{8}T\d{6}Z)-([0-9A-F]{8})-([0-9A-F]{1,8})-([0-9A-F]{1,8})\.json\Z")
 #: pgBackRest reads the passphrase of a manifest from this variable. Other users could see an argument.
 ENVIRONMENT = "PGBACKREST_CIPHER_PASS"
+#: These errors become the reason of a check, which shows only their message.
+RENEW = "The playbook verify writes a new table list"
 
 
 @dataclass(frozen=True)
@@ -78,22 +80,15 @@ def get(client: Client, repo: int, name: str, passphrase: str | None) -> dict[st
         if name_of(manifest) != name:
             raise UnknownError(
                 f"the table list {name} in repository {repo} cannot be used: its file contains another table list,"
-                f" {name_of(manifest)}",
-                next_step="run the playbook verify, which writes a new table list",
-                next_playbook="verify",
+                f" {name_of(manifest)}. {RENEW}"
             )
         if manifest["schema"] != SCHEMA:
             raise UnknownError(
-                f"the table list {name} has the format {manifest['schema']}, but this version reads only {SCHEMA}",
-                next_step="run the playbook verify, which writes a new table list",
-                next_playbook="verify",
+                f"the table list {name} has the format {manifest['schema']}, but this version reads only {SCHEMA}."
+                f" {RENEW}"
             )
     except (ValueError, KeyError, TypeError) as error:
-        raise UnknownError(
-            f"the table list {name} in repository {repo} is damaged: {error}",
-            next_step="run the playbook verify, which writes a new one",
-            next_playbook="verify",
-        ) from error
+        raise UnknownError(f"the table list {name} in repository {repo} is damaged: {error}. {RENEW}") from error
     return manifest
 
 

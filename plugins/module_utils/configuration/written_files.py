@@ -95,5 +95,5 @@ def changed() -> dict[str, bool]:
     """
     record = read()
     if not record:
-        raise UnknownError(f"{RECORD} does not list the files that Ansible wrote", next_playbook="site")
+        raise UnknownError(f"{RECORD} does not list the files that Ansible wrote. The playbook site writes this list")
     return {path: os.path.lexists(path) for path, wrote in record.items() if _seen(path) != wrote}

@@ -1,0 +1,62 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follow the advice of errors about alerts and incidents literally."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from advice_faults import both, changed, locked_out, service_stopped
+from following import Case, Record, command, follow, followed, nothing, places, play, provoked, staged
+from lab_hosts import Lab
+
+INCIDENT = "incident"
+FOLDER = "/var/lib/fraiseql-resilience-incidents"
+KEEPERS = ("observer", "repository")
+#: The incidents of earlier tests are out of sight, and alerts open no new ones.
+NO_INCIDENTS = both(
+    service_stopped("observer", "resilience-responder"),
+    *(
+        changed(
+            host, f"mkdir -p {FOLDER} /root/incidents; find {FOLDER}/ -mindepth 1 -maxdepth 1 -exec mv {{}} /root/incidents \\;",
+            f"find /root/incidents -mindepth 1 -maxdepth 1 -exec mv {{}} {FOLDER}/ \\;",
+        )
+        for host in KEEPERS
+    ),
+)  # fmt: skip
+NOT_WRITABLE = both(
+    *(
+        changed(host, f"mv {FOLDER} {FOLDER}.advice; touch {FOLDER}", f"rm {FOLDER}; mv {FOLDER}.advice {FOLDER}")
+        for host in KEEPERS
+    )
+)
+NOTE = {"incident_state": "noted", "incident_note": "Restarted PgBouncer"}
+
+CASES = (
+    Case(nothing, name="alert_not_firing", asks=(play("acknowledge", "status", alert="NoPrimary"),)),
+    Case(service_stopped("store-b", "ntfy"), name="phones_down", asks=(play(INCIDENT, incident_state="test"),)),
+)
+
+
+@pytest.mark.parametrize("case", CASES, ids=str)
+def test_advice_leads_to_a_healthy_cluster(lab: Lab, tmp_path: Path, case: Case, record_property: Record) -> None:
+    with staged(lab, tmp_path) as scene:
+        record_property("advice", places(followed(scene, case)))
+
+
+def test_an_incident_is_opened_and_closed_by_advice(lab: Lab, tmp_path: Path, record_property: Record) -> None:
+    with staged(lab, tmp_path) as scene, NO_INCIDENTS(scene):
+        advised = []
+        for ask in (
+            play(INCIDENT, **NOTE),
+            play(INCIDENT, incident_state="opened", severity="sev2", incident_summary="Orders are slow"),
+            play(INCIDENT, **NOTE, around=NOT_WRITABLE),
+            play(INCIDENT, "detect", incident_state="closed", around=locked_out("resilience_probe")),
+        ):
+            found = provoked(scene, ask)
+            advised += found + follow(scene, found[-1].command)
+        follow(scene, command(scene, play(INCIDENT, incident_state="closed")))
+        found = provoked(scene, play(INCIDENT, **NOTE))
+        record_property("advice", places(advised + found + follow(scene, found[-1].command)))

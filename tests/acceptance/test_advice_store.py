@@ -1,0 +1,89 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Follow the advice of errors about the object store literally."""
+
+from __future__ import annotations
+
+import contextlib
+import threading
+import time
+import typing as t
+import uuid
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime, timezone
+from pathlib import Path
+
+import boto3
+import pytest
+from advice_faults import changed, in_inventory
+from following import Case, Record, Scene, followed, places, play, staged
+from lab_hosts import Lab
+
+
+def writer(scene: Scene) -> t.Callable[[], object]:
+    """Return a function that overwrites an object beside the repository, with the cluster's access key."""
+
+    def variable(name: str) -> str:
+        return str(scene.lab.variable(scene.repository, name))
+
+    client = boto3.client(
+        "s3", endpoint_url=f"https://{variable('resilience_s3_address')}:{variable('pgbackrest_s3_port')}",
+        region_name=variable("pgbackrest_s3_region"), verify=variable("resilience_tls_ca"),
+        aws_access_key_id=scene.lab.secrets["resilience_s3_key"],
+        aws_secret_access_key=scene.lab.secrets["resilience_s3_key_secret"],
+    )  # fmt: skip
+    place = {"Bucket": variable("pgbackrest_s3_bucket"), "Key": f"{scene.path}/advice-object"}
+    return lambda: client.put_object(**place, Body=uuid.uuid4().bytes)
+
+
+@contextlib.contextmanager
+def object_overwritten(scene: Scene) -> t.Iterator[None]:
+    scene.names["path"] = f"advice-{uuid.uuid4()}"
+    write = writer(scene)
+    write()
+    # The object store records times in whole seconds.
+    time.sleep(2)
+    scene.names["moment"] = f"{datetime.now(timezone.utc):%Y-%m-%d %H:%M:%S}+00"
+    time.sleep(2)
+    write()
+    yield
+
+
+@contextlib.contextmanager
+def attacker_at_work(scene: Scene) -> t.Iterator[None]:
+    over, write = threading.Event(), writer(scene)
+
+    def attack() -> None:
+        while not over.is_set():
+            write()
+
+    with ThreadPoolExecutor() as pool:
+        for _client in range(4):
+            pool.submit(attack)
+        try:
+            yield
+        finally:
+            over.set()
+
+
+OBJECTS = "find /var/lib /srv -type d -name advice-object -exec chmod {} {{}} +"
+READ_ONLY = changed("store-b", OBJECTS.format("u-w"), OBJECTS.format("u+w"))
+RESTORED = {"repository_before": "$moment", "pgbackrest_repo2_path": "/$path"}
+WRITER_IS_OWNER = in_inventory(
+    pgbackrest_s3_key="{{ resilience_s3_owner_key }}", pgbackrest_s3_key_secret="{{ resilience_s3_owner_secret }}"
+)
+
+CASES = (
+    Case(object_overwritten, asks=(
+        play("repository_restore", **RESTORED, around=READ_ONLY),
+        play("repository_restore", **RESTORED, around=attacker_at_work),
+    )),
+    Case(WRITER_IS_OWNER, name="writer_is_owner", asks=(play("drill", "repository_audit", scenario="ransomware"),)),
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("case", CASES, ids=str)
+def test_advice_leads_to_a_healthy_cluster(lab: Lab, tmp_path: Path, case: Case, record_property: Record) -> None:
+    with staged(lab, tmp_path) as scene:
+        record_property("advice", places(followed(scene, case)))
