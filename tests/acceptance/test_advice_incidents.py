@@ -20,7 +20,9 @@ NO_INCIDENTS = both(
     service_stopped("observer", "resilience-responder"),
     *(
         changed(
-            host, f"mkdir -p {FOLDER} /root/incidents; find {FOLDER}/ -mindepth 1 -maxdepth 1 -exec mv {{}} /root/incidents \\;",
+            host,
+            f"mkdir -p {FOLDER} /root/incidents;"
+            f" find {FOLDER}/ -mindepth 1 -maxdepth 1 -exec mv {{}} /root/incidents \\;",
             f"find /root/incidents -mindepth 1 -maxdepth 1 -exec mv {{}} {FOLDER}/ \\;",
         )
         for host in KEEPERS
