@@ -5,10 +5,11 @@
   fraiseql.resilience.cluster_info:
     without: "{{ gone | default([]) }}"
     # Archiving fails while a repository is lost, and the primary keeps the WAL for it. pg_receivewal runs on the repository's host. If
-    # the only synchronous standby is lost, Patroni lets the primary continue alone.
+    # the only synchronous standby is lost, Patroni lets the primary continue alone. A setting of ALTER SYSTEM must not stop a recovery
+    # before its backup.
     tolerated: >-
       {{ (['archiver_failing', 'receiver_away'] if repository_lost | default(false) else [])
-         + (['patroni_unconfirmed'] if gone | default([]) else []) }}
+         + (['patroni_unconfirmed'] if gone | default([]) else []) + ['commits_unprotected'] }}
     healthy_within: "{{ resilience_redundancy_timeout_seconds | default(120) }}"
   register: cluster
 

@@ -92,7 +92,8 @@ members:
   description: >-
     State of each member, with name, region, standing (primary, standby, stalled, starting, refused, unseen), reason,
     reading_seconds, ssh_answers, version, system_id, timeline, written_lsn, replayed_lsn, replay_paused,
-    replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, lag_bytes.
+    replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, weakened,
+    logical_slots, lag_bytes.
   returned: success
   type: list
   elements: dict

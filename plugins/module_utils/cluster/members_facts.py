@@ -56,6 +56,9 @@ SELECT json_build_object(
       THEN extract(epoch FROM clock_timestamp() - pg_last_xact_replay_timestamp()) END,
   'receiving_from', (SELECT coalesce(sender_host, '') FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'synchronous_standby_names', current_setting('synchronous_standby_names'),
+  'weakened', (SELECT coalesce(json_object_agg(name, setting), '{}') FROM pg_settings
+      WHERE name IN ('synchronous_standby_names', 'synchronous_commit', 'fsync') AND setting IN ('', 'off', 'local')
+        AND sourcefile LIKE '%/postgresql.auto.conf'),
   'settings', (SELECT json_object_agg(name, setting) FROM pg_settings WHERE name IN
       ('max_connections', 'max_worker_processes', 'max_wal_senders', 'max_prepared_transactions',
        'max_locks_per_transaction')),
@@ -65,6 +68,9 @@ SELECT json_build_object(
       FROM pg_stat_replication),
   'slots', (SELECT coalesce(json_agg(json_build_object('name', slot_name, 'active', active, 'wal_status', wal_status,
       'retained_from', restart_lsn)), '[]') FROM pg_replication_slots WHERE slot_type = 'physical'),
+  'logical_slots', CASE WHEN current_setting('wal_level') = 'logical' THEN
+      (SELECT coalesce(json_object_agg(slot_name, to_jsonb(s) @> '{"synced": true, "invalidation_reason": null}'), '{}')
+         FROM pg_replication_slots AS s WHERE slot_type = 'logical' AND NOT temporary) END,
   'archiver', (SELECT json_build_object('last_archived', last_archived_wal, 'last_failed', last_failed_wal,
       'failing', coalesce(last_failed_time > coalesce(last_archived_time, '-infinity'), false),
       'command', coalesce(nullif(current_setting('archive_library', true), ''), current_setting('archive_command')))

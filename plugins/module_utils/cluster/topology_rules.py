@@ -22,6 +22,8 @@ REPAIRED_BY = {
     "archiver_failing": "runbooks.archiving_fails.respond",
     "archive_command_foreign": "runbooks.archiving_fails.respond",
     "setting_below_primary": "site",
+    # A person switched the protection off, so a person decides when it returns. detect shows the statement for that.
+    "commits_unprotected": "detect",
 }
 
 
@@ -61,6 +63,10 @@ class Member(t.NamedTuple):
     senders: t.Sequence[t.Mapping[str, t.Any]] = ()
     slots: t.Sequence[t.Mapping[str, t.Any]] = ()
     archiver: t.Mapping[str, t.Any] = {}
+    #: Settings with which ALTER SYSTEM has switched off the protection of commits.
+    weakened: t.Mapping[str, str] = {}
+    #: By name, whether the slot is a valid copy of the primary's slot. None if wal_level allows no logical slots.
+    logical_slots: t.Mapping[str, bool] | None = None
 
     @property
     def seen(self) -> bool:
@@ -105,6 +111,7 @@ def hazards(members: t.Sequence[Member], receivers: t.Mapping[str, str] | None =
         for member in members:
             if member.standing is Standing.STANDBY:
                 found += _of_standby(member, primary)
+        found += _of_weakened(members)
     return sorted(found, key=lambda hazard: hazard.verdict is not Verdict.FAILED)
 
 
@@ -175,6 +182,17 @@ def _of_primary(primary: Member) -> t.Iterator[Hazard]:
     if command is not None and ARCHIVE_PUSH not in command:
         detail = f"{primary.name} does not archive WAL with pgBackRest, but with '{command}'"
         yield Hazard("archive_command_foreign", Verdict.FAILED, detail, primary.name)
+
+
+def _of_weakened(members: t.Sequence[Member]) -> t.Iterator[Hazard]:
+    """Standbys count, too: backups and pg_rewind copy postgresql.auto.conf, and a promotion keeps it."""
+    for member in members:
+        for name, value in sorted(member.weakened.items()):
+            yield Hazard(
+                "commits_unprotected", Verdict.FAILED,
+                f"{member.name} can lose commits that it acknowledges as primary, because ALTER SYSTEM set {name} ="
+                f" '{value}' (to undo it there: ALTER SYSTEM RESET {name}, then SELECT pg_reload_conf())", member.name,
+            )  # fmt: skip
 
 
 def _of_receivers(primary: Member, receivers: t.Mapping[str, str]) -> t.Iterator[Hazard]:

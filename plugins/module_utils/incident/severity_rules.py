@@ -42,6 +42,7 @@ _HAZARDS = {
     "no_synchronous_standby": (SEV1, "commits are blocked, and only the primary has their data"),
     "system_id_mismatch": (SEV1, "members hold different data"),
     "archiver_failing": (SEV2, "WAL that is not archived is lost if the members are lost"),
+    "commits_unprotected": (SEV2, "acknowledged commits can be lost"),
     "patroni_unconfirmed": (SEV2, "new commits are lost if the primary is lost"),
 }
 _COMPONENTS = {

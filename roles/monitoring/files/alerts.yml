@@ -468,6 +468,19 @@ groups:
             Start a standby of the region or pg_receivewal again. StandbyCutOff and HostDown name the
             missing one.
           runbook_url: docs/alerts.md#noconfirmer
+      - alert: CommitsUnprotected
+        expr: max by (cluster, instance) (resilience_postgresql_settings_weakened) > 0
+        for: 5m
+        labels: {severity: sev2, class: member}
+        annotations:
+          summary: ALTER SYSTEM switched off the protection of commits on {{ $labels.instance }}
+          description: >-
+            synchronous_standby_names is empty, synchronous_commit is off or local, or fsync is off. As primary, this
+            member can lose acknowledged commits.
+          next: >-
+            Run the playbook status, which names the setting. Once a standby streams, remove the setting on this member
+            with ALTER SYSTEM RESET, then run SELECT pg_reload_conf().
+          runbook_url: docs/alerts.md#commitsunprotected
       - alert: NoStandbyLeft
         expr: >-
           (count by (cluster) (resilience_postgresql_receiver_streaming == 1) or 0 * count by (cluster)

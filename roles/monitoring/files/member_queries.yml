@@ -15,6 +15,8 @@ resilience_postgresql:
                        WHERE state = 'streaming' AND sync_state IN ('sync', 'quorum')) END AS synchronous_confirmers,
            CASE WHEN NOT s.in_recovery
                 THEN (current_setting('synchronous_standby_names') <> '')::int END AS synchronous_wanted,
+           (SELECT count(*) FROM pg_settings WHERE name IN ('synchronous_standby_names', 'synchronous_commit', 'fsync')
+               AND setting IN ('', 'off', 'local') AND sourcefile LIKE '%/postgresql.auto.conf') AS settings_weakened,
            extract(epoch FROM pg_postmaster_start_time()) AS start_timestamp_seconds,
            d.commits AS commits_total,
            d.deadlocks AS deadlocks_total,
@@ -57,6 +59,7 @@ resilience_postgresql:
     - replay_paused: {usage: GAUGE, description: 1 while a standby's replay is paused}
     - synchronous_confirmers: {usage: GAUGE, description: "Connected synchronous standbys, pg_receivewal included"}
     - synchronous_wanted: {usage: GAUGE, description: 1 if commits wait for a synchronous standby}
+    - settings_weakened: {usage: GAUGE, description: Settings of ALTER SYSTEM that switch off the protection of commits}
     - start_timestamp_seconds: {usage: GAUGE, description: When the server was started}
     - commits_total: {usage: COUNTER, description: Commits; reset by a crash}
     - deadlocks_total: {usage: COUNTER, description: Deadlocks}

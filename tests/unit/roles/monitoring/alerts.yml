@@ -303,6 +303,13 @@ alerts:
     labels: {cluster: orders, instance: pg-1}
     says: pg-1 has no synchronous standby
     missing: member
+  CommitsUnprotected:
+    bad: {'resilience_postgresql_settings_weakened{M}': 1}
+    good: {'resilience_postgresql_settings_weakened{M}': 0}
+    at: 6m
+    labels: {cluster: orders, instance: pg-1}
+    says: ALTER SYSTEM switched off the protection of commits on pg-1
+    missing: member
   NoStandbyLeft:
     bad:
       up{job="postgresql",M}: 1

@@ -316,7 +316,7 @@ def frozen(site: Site, stop: bool) -> None:
 
 
 def without_standby(site: Site, stop: bool) -> None:
-    site.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{'ghost' if stop else ''}'")
+    site.sql(f"ALTER SYSTEM SET synchronous_standby_names = {'ghost' if stop else 'DEFAULT'}")
     site.sql("SELECT pg_reload_conf()")
 
 

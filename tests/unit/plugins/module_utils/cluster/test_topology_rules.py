@@ -68,6 +68,7 @@ FAULTS: dict[str, tuple[Member, Member]] = {
     "slot_lost": (PRIMARY._replace(slots=[{"name": "pg_a2", "active": False, "wal_status": "lost"}]), STANDBY),
     "archiver_failing": (PRIMARY._replace(archiver={"failing": True, "last_failed": "0" * 24}), STANDBY),
     "archive_command_foreign": (PRIMARY._replace(archiver={"failing": False, "command": "false"}), STANDBY),
+    "commits_unprotected": (PRIMARY, STANDBY._replace(weakened={"synchronous_standby_names": ""})),
     "member_starting": (PRIMARY, STANDBY._replace(standing=Standing.STARTING)),
     "member_refused": (PRIMARY, STANDBY._replace(standing=Standing.REFUSED)),
 }
