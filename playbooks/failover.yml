@@ -176,5 +176,4 @@
       when: not nested
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"
-        not_tested:
-          - "The outage before this run, and commits that were acknowledged before it"
+        not_tested: "{{ ['The outage before this run, and commits that were acknowledged before it'] + plan.not_tested | default([]) }}"

@@ -126,6 +126,16 @@ lag_bytes:
   returned: success
   type: int
   sample: 0
+slots_lost:
+  description: The logical replication slots that the candidate lacks, in words. Empty if it lacks none.
+  returned: success
+  type: str
+  sample: pg-a2 lacks the logical slot cdc, whose consumers can miss changes
+not_tested:
+  description: Lines about these slots for the evidence.
+  returned: success
+  type: list
+  elements: str
 rejected:
   description: The reason against each other member, by its name.
   returned: success

@@ -27,6 +27,7 @@ class Plan:
     ``lag_bytes``: WAL that the candidate has yet to receive from the old primary; None if the old primary is lost.
     ``lost``: the members to fence, each with ``name`` and ``ssh_answers``. This is the old primary, or every member of
         a lost region. Then ``old_primary`` is None, because no other member knows for sure which of them was primary.
+    ``slots_lost``: the logical slots that the candidate lacks, in words; empty if it lacks none.
     """
 
     old_primary: str | None
@@ -40,12 +41,17 @@ class Plan:
     loses_seconds: float | None = 0.0
     held_by: str | None = None
     lag_bytes: int | None = None
+    slots_lost: str = ""
 
     def as_dict(self) -> dict[str, t.Any]:
-        return dict(self.__dict__)
+        consumers = f"Consumers of logical replication: {self.slots_lost}"
+        return {**self.__dict__, "not_tested": [consumers] if self.slots_lost else []}
 
     def __str__(self) -> str:
         """The plan with its numbers, as a text for people."""
+        return "; ".join(filter(None, [self._move(), self.slots_lost]))
+
+    def _move(self) -> str:
         others = "; ".join(f"not {name}: {reason}" for name, reason in sorted(self.rejected.items()))
         whom = self.old_primary or f"region {self.lost_region}"
         who = f"{self.candidate} replaces {whom}" + (f" ({others})" if others else "")
@@ -237,7 +243,20 @@ def _choose(gone: t.Sequence[Seen], others: list[Seen], rejected: dict[str, str]
             for member in gone
         ],
         rejected={**rejected, **left},
+        slots_lost=_slots_lost(old, best),
     )
+
+
+def _slots_lost(old: Seen, new: Seen) -> str:
+    """A consumer that creates its slot again gets no error, but misses the changes that it had not read."""
+    before, after = old.get("logical_slots"), new.get("logical_slots")
+    kept = sorted(name for name, synced in (after or {}).items() if synced)
+    if before is None and after is not None:
+        # The old primary does not answer, so its slots are unknown.
+        lost = "all logical slots of the old primary" + (f" except {', '.join(kept)}" if kept else "")
+    else:
+        lost = " and ".join(f"the logical slot {name}" for name in sorted(before or {}) if name not in kept)
+    return f"{new['name']} lacks {lost}, whose consumers can miss changes" if lost else ""
 
 
 def _lost(members: list[Seen], lost: str | None) -> Seen:

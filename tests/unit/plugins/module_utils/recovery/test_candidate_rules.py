@@ -438,3 +438,13 @@ def test_a_failover_waits_until_the_newest_standby_replays() -> None:
         candidate_rules.failover(cluster(LOST, {**A2, "replay_paused": True}, unseen("pg-b1")), lost="pg-a1")
     assert error.value.next_host == "pg-a2" and "pg_wal_replay_resume" in str(error.value.next_shell)
     assert error.value.next_variables == {}
+
+
+def test_a_plan_names_the_logical_slots_that_the_candidate_lacks() -> None:
+    old = member("pg-a1", "primary", logical_slots={"cdc": False, "audit": False})
+    new = member("pg-a2", logical_slots={"cdc": True, "audit": False})
+    assert "pg-a2 lacks the logical slot audit, whose" in str(candidate_rules.switchover(cluster(old, new)))
+    [line] = candidate_rules.failover(cluster(LOST, new)).as_dict()["not_tested"]
+    assert "pg-a2 lacks all logical slots of the old primary except cdc, whose" in line
+    assert candidate_rules.switchover(cluster({**old, "logical_slots": {"cdc": False}}, new)).slots_lost == ""
+    assert candidate_rules.failover(cluster(LOST, A2)).as_dict()["not_tested"] == []
