@@ -34,7 +34,7 @@ postgresql_standby_delay_seconds: 30
 postgresql_settings: {}
 # Locale of a new cluster. Members and repository hosts need it. C.UTF-8 exists on every Debian host.
 postgresql_locale: C.UTF-8
-# Lines that are added to the end of pg_hba.conf.
+# Lines for pg_hba.conf. They follow the lines for the collection's own roles, and precede the general lines for applications.
 postgresql_hba_entries: []
 # PostgreSQL roles of applications. site creates each role with its database, and lets it log in through the gateway.
 postgresql_application_roles: []

@@ -91,7 +91,8 @@ argument_specs:
         type: str
         default: C.UTF-8
       postgresql_hba_entries:
-        description: Lines that are added to the end of pg_hba.conf.
+        description: >-
+          Lines for pg_hba.conf. They follow the lines for the collection's own roles, and precede the general lines for applications.
         type: list
         elements: str
         default: []

@@ -51,7 +51,9 @@
     message: >-
       pg_hba.conf of {{ inventory_hostname }} would refuse the next login of clients that are connected now:
       {{ __postgresql_locked_out | join(', ') }}
-    next_step: add the networks of these clients to postgresql_peer_networks, or add lines for them to postgresql_hba_entries
+    next_step: >-
+      add the networks of these clients to postgresql_peer_networks, or add lines for them to postgresql_hba_entries, before lines that
+      reject them. Clients without TLS or with an md5 password need such a line. To lock a client out, end its sessions first
 
 - name: configure | Check whether the repository has backups of this cluster
   ansible.builtin.stat:

@@ -129,35 +129,43 @@ __postgresql_places: >-
   {%- set found = [] -%}
   {%- for host in groups[resilience_cluster] -%}{%- set _ = found.append(hostvars[host].resilience_address | default(host)) -%}{%- endfor -%}
   {{ found }}
-# Lists connected clients that postgresql_peer_networks and postgresql_hba_entries do not admit. An entry with a host name, a netmask or a
-# group role counts as admitting them.
+# Finds the first line of postgresql_hba_entries and postgresql_peer_networks for each connected client. Prints "client" if there is no
+# such line, and "refused" if the line rejects the client or cannot check its md5 password. In doubt (a host name, a netmask, a group
+# role), a line that admits counts, and a line that rejects does not.
 __postgresql_clients: >-
-  SELECT DISTINCT format('client %s %s', host(client_addr), usename) FROM pg_stat_activity
-  WHERE client_addr IS NOT NULL
-  AND NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'resilience_clients' AND pg_has_role(usesysid, oid, 'MEMBER'))
-  AND NOT EXISTS (
-  SELECT FROM unnest(ARRAY[{%- for network in postgresql_peer_networks %}'hostssl all all {{ network }} scram-sha-256', {% endfor -%}
-  {%- for line in postgresql_hba_entries %}'{{ line | replace("'", "''") }}', {% endfor -%}
-  '']) AS line,
-  LATERAL (SELECT ARRAY(SELECT found[1] FROM regexp_matches(line, '(?:"[^"]*"|,[[:space:]]+|[^[:space:]"])+', 'g') AS found) AS word) AS split
-  WHERE word[1] LIKE 'host%' AND 'reject' <> ALL (word[5:6])
-  AND (word[3] ~ '(^|,)[[:space:]]*(all(,|$)|[+@/])' OR usename = ANY (regexp_split_to_array(replace(word[3], '"', ''), ',[[:space:]]*')))
-  AND CASE WHEN word[4] ~ '^[0-9A-Fa-f.:]+/[0-9]+$' THEN client_addr <<= word[4]::inet ELSE true END)
+  SELECT DISTINCT format('%s %s %s', CASE WHEN method IS NULL THEN 'client' ELSE 'refused' END, host(client_addr), usename)
+  FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) JOIN pg_authid AS account ON account.oid = usesysid
+  LEFT JOIN LATERAL (
+  SELECT word[5:6] AS method FROM unnest(ARRAY[{%- for line in postgresql_hba_entries %}'{{ line | replace("'", "''") }}', {% endfor -%}
+  {%- for network in postgresql_peer_networks %}'hostssl all all {{ network }} scram-sha-256', {% endfor -%}
+  '']) WITH ORDINALITY AS lines (line, place),
+  LATERAL (SELECT ARRAY(SELECT found[1] FROM regexp_matches(line, '(?:"[^"]*"|,[[:space:]]+|[^[:space:]"])+', 'g') AS found) AS word) AS split,
+  LATERAL (SELECT 'reject' <> ALL (word[5:6]) AS admits) AS kind
+  WHERE word[1] LIKE 'host%' AND word[1] <> CASE WHEN ssl THEN 'hostnossl' ELSE 'hostssl' END
+  AND (admits OR word[1] <> 'hostgssenc' AND regexp_split_to_array(replace(word[2], '"', ''), ',[[:space:]]*')
+  && CASE WHEN datname IS NULL THEN ARRAY['replication'] ELSE ARRAY['all', datname::text] END)
+  AND (admits AND word[3] ~ '(^|,)[[:space:]]*[+@/]'
+  OR regexp_split_to_array(replace(word[3], '"', ''), ',[[:space:]]*') && ARRAY['all', usename::text])
+  AND CASE WHEN word[4] ~ '^[0-9A-Fa-f.:]+/[0-9]+$' THEN client_addr <<= word[4]::inet ELSE admits OR word[4] = 'all' END
+  ORDER BY place LIMIT 1) AS deciding ON true
+  WHERE client_addr IS NOT NULL AND CASE WHEN method IS NULL
+  THEN NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'resilience_clients' AND pg_has_role(usesysid, oid, 'MEMBER'))
+  ELSE 'reject' = ANY (method) OR 'scram-sha-256' = ANY (method) AND account.rolpassword LIKE 'md5%' END
 # Connected clients that the new pg_hba.conf would refuse, each as "<role> from <address>".
 __postgresql_locked_out: >-
   {%- set found = [] -%}
   {%- set own = __postgresql_there.stdout_lines | select('match', 'own ') | map('split') | flatten -%}
-  {%- for line in __postgresql_there.stdout_lines | select('match', 'client ') -%}
-  {%- set address, role = line.split(' ', 2)[1:] -%}
-  {%- set known = [] -%}
+  {%- for line in __postgresql_there.stdout_lines | select('match', '(client|refused) ') -%}
+  {%- set kind, address, role = line.split(' ', 2) -%}
+  {%- set known = __postgresql_own_roles + ([role] if kind == 'client' else []) if address in own else [] -%}
   {%- for source in __postgresql_sources if [address ~ '/32', address ~ '/128'] | intersect(source.addresses) -%}
-  {%- set _ = known.extend(source.clients + __postgresql_own_roles + ['resilience_lookup']) -%}
+  {%- set _ = known.extend((source.clients if kind == 'client' else []) + __postgresql_own_roles) -%}
   {%- endfor -%}
   {%- set names = [role, role | regex_replace('_[ab]$', '')] -%}
-  {%- if address not in own and names | intersect(known) | length == 0 -%}{%- set _ = found.append(role ~ ' from ' ~ address) -%}{%- endif -%}
+  {%- if names | intersect(known) | length == 0 -%}{%- set _ = found.append(role ~ ' from ' ~ address) -%}{%- endif -%}
   {%- endfor -%}
   {{ found }}
-__postgresql_own_roles: "{{ [resilience_monitor_user, resilience_probe_user, resilience_replication_user] }}"
+__postgresql_own_roles: "{{ [resilience_monitor_user, resilience_probe_user, resilience_replication_user, 'resilience_lookup'] }}"
 __postgresql_question: >-
   SELECT json_build_object(
   'name', '{{ inventory_hostname }}',

@@ -104,6 +104,7 @@ def test_an_ipv6_address_with_a_port_has_brackets(site: t.Any) -> None:
     assert patroni["postgresql"]["connect_address"] == "[fd00::b]:5432"
     settings = conf(files["replication"][A]["/etc/postgresql/17/main/conf.d/replication.conf"])
     assert settings["primary_conninfo"].startswith(f"host={A},fd00::b port=5432,5432 ")
+    assert " dbname=postgres " in settings["primary_conninfo"], "sync_replication_slots needs a database"
 
 
 def test_certificates_can_have_other_paths(site: t.Any) -> None:
@@ -212,3 +213,15 @@ def test_invalid_settings_of_an_agent_are_refused(site: t.Any) -> None:
     site.everywhere["health_checks"] = {"disk": {"kind": "filesystem", "path": "/data"}}
     written = site.rendered("health")[A]["/etc/fraiseql-resilience/health.json"]
     assert "checks.disk.path is not a known option" in health_problem(json.loads(written))
+
+
+def test_a_list_in_the_settings_is_joined_with_commas(site: t.Any) -> None:
+    site.everywhere["postgresql_settings"] = {
+        "shared_preload_libraries": ["pg_stat_statements", "auto_explain"], "jit": False, "work_mem": 5000,
+        "timezone": "UTC",
+    }  # fmt: skip
+    text = site.rendered("postgresql")[site.groups["members"][0]]["/etc/postgresql/17/main/conf.d/resilience.conf"]
+    assert text.splitlines()[-4:] == [
+        "jit = 'false'", "shared_preload_libraries = 'pg_stat_statements, auto_explain'", "timezone = 'UTC'",
+        "work_mem = '5000'",
+    ]  # fmt: skip

@@ -13,6 +13,8 @@ import jinja2
 import pytest
 import tls_server
 import yaml
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar, trust_as_template
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not tls_server.PROGRAMS, reason="PostgreSQL is not installed")]
 
@@ -64,7 +66,7 @@ def admitted(server: tls_server.Server, source: str, role: str, database: str) -
         words += " replication=true" if replication else f" dbname='{database}'"
         asked = "IDENTIFY_SYSTEM" if replication else "SELECT 1"
         done = tls_server.run(server.bin / "psql", "-XAtq", "-d", words, "-c", asked, check=False)
-    assert done.returncode == 0 or "no pg_hba.conf entry" in done.stderr, done.stderr
+    assert done.returncode == 0 or "pg_hba.conf" in done.stderr, done.stderr
     return done.returncode == 0
 
 
@@ -78,6 +80,7 @@ def test_each_host_can_use_only_the_logins_that_it_needs(site: t.Any) -> None:
         site.hosts[host]["resilience_address"] = address
     site.hosts["0gate"]["gateway_users"] = [{"name": "Web shop", "password": "ink"}]
     site.hosts[other]["postgresql_peer_networks"] = [f"{STRANGER}/32"]
+    site.hosts[other]["postgresql_hba_entries"] = ['hostssl all "Granted",resilience_monitor all reject']
     files = site.rendered("postgresql")
     with tls_server.server() as server:
         server.sql(
@@ -101,6 +104,9 @@ def test_each_host_can_use_only_the_logins_that_it_needs(site: t.Any) -> None:
         server.admit(files[other][FILE])
         assert admitted(server, STRANGER, "Web shop", "Shop")
         assert not admitted(server, OBSERVER, "Web shop", "Shop")
+        for place in (GATE, STRANGER):
+            assert not admitted(server, place, "Granted", "Shop"), "the site's line precedes the general lines"
+        assert admitted(server, OBSERVER, "resilience_monitor", "postgres"), "the collection's own lines come first"
 
 
 @pytest.mark.parametrize(
@@ -109,7 +115,7 @@ def test_each_host_can_use_only_the_logins_that_it_needs(site: t.Any) -> None:
         ("", False),
         ("hostssl all all 127.0.0.0/8 scram-sha-256", True),
         ("hostssl all all 10.1.0.0/16 scram-sha-256", False),
-        ("hostssl all all 127.0.0.0/8 reject", False),
+        ("hostnossl all all 127.0.0.0/8 scram-sha-256", False),
         ("hostssl all all 127.0.0.0 255.0.0.0 reject  # as agreed", False),
         ("hostssl all all 127.0.0.0 255.0.0.0 scram-sha-256", True),
         ('hostssl "The shop" other,"Web shop" app1.example.com scram-sha-256', True),
@@ -130,3 +136,37 @@ def test_a_network_of_the_site_accepts_a_connected_client(connected: tls_server.
     for network, left in {"127.0.0.1/32": "", "10.0.0.0/8": "client 127.0.0.1 Web shop"}.items():
         asked = CLIENTS.render(postgresql_peer_networks=[network], postgresql_hba_entries=[])
         assert connected.sql(asked) == left
+
+
+@pytest.mark.parametrize(
+    ("lines", "refused"),
+    [
+        (["host all all 0.0.0.0/0 reject"], True),
+        (['hostssl postgres "Web shop" all reject', "host all all all md5"], True),
+        (["host all all all md5", "host all all all reject"], False),
+        (["hostnossl all all all reject", "host other all all reject", "host all intern all reject"], False),
+    ],
+)
+def test_the_first_matching_line_decides(connected: tls_server.Server, lines: list[str], refused: bool) -> None:
+    asked = CLIENTS.render(postgresql_peer_networks=["127.0.0.0/8"], postgresql_hba_entries=lines)
+    assert connected.sql(asked) == ("refused 127.0.0.1 Web shop" if refused else "")
+
+
+def test_a_client_with_an_md5_password_needs_a_line_for_md5(connected: tls_server.Server) -> None:
+    old = "BEGIN; SET password_encryption = md5; ALTER ROLE \"Web shop\" PASSWORD 'ink';"
+    for line, left in {"": "refused 127.0.0.1 Web shop", "host all all all md5": ""}.items():
+        asked = CLIENTS.render(postgresql_peer_networks=["127.0.0.0/8"], postgresql_hba_entries=[line])
+        assert connected.sql(f"{old} {asked}; ROLLBACK") == left
+
+
+def test_a_line_of_the_site_can_lock_out_applications_but_not_the_roles_of_the_collection() -> None:
+    lines = [f"{kind} {place} {role}" for place in ("::1", GATE) for kind, role in (
+        ("client", "shop"), ("refused", "intern"), ("refused", "monitor_b"))]  # fmt: skip
+    given = {
+        "__postgresql_there": {"stdout_lines": ["own ::1", *lines, f"client {STRANGER} shop"]},
+        "__postgresql_sources": [{"addresses": [f"{GATE}/32"], "clients": ["shop", "intern"]}],
+        "__postgresql_own_roles": ["monitor"],
+    }
+    text = yaml.safe_load(VARIABLES.read_text(encoding="utf-8"))["__postgresql_locked_out"]
+    found = Templar(DataLoader(), given).template(trust_as_template(text))
+    assert found == ["intern from ::1", f"intern from {GATE}", f"shop from {STRANGER}"]
