@@ -16,12 +16,13 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 import secrets
 import typing as t
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_sql, lacking_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
@@ -34,6 +35,8 @@ BEGIN_SECONDS = 10.0
 WAITED_FOR_SECONDS = 2.0
 POLL_SECONDS = 0.05
 CONFLICT = "conflict with recovery"
+#: PostgreSQL's errors for a row of more than 1 GB as text. A size with more digits comes from damaged data.
+TOO_LARGE = re.compile(r"invalid memory alloc request size \d{10}$|out of memory$|string buffer exceeds")
 
 
 @dataclass(frozen=True)
@@ -58,14 +61,16 @@ class Content:
 
     ``databases``: by name, see content_sql. ``cluster``: roles and other global objects.
     ``unseen``: what could not be read, by name, with the reason.
+    ``lacking``: the unseen databases for which this host lacks a locale or a library.
     """
 
     cluster: dict[str, t.Any] = field(default_factory=dict)
     databases: dict[str, dict[str, t.Any]] = field(default_factory=dict)
     unseen: dict[str, str] = field(default_factory=dict)
+    lacking: dict[str, str] = field(default_factory=dict)
 
     def as_dict(self) -> dict[str, t.Any]:
-        return {"cluster": self.cluster, "databases": self.databases, "unseen": self.unseen}
+        return {"cluster": self.cluster, "databases": self.databases, "unseen": self.unseen, "lacking": self.lacking}
 
 
 class Reading:
@@ -220,7 +225,7 @@ def of_cluster(server: LocalServer) -> tuple[dict[str, t.Any], list[str]]:
     except ValueError as error:
         complaint = done.stderr.strip()[-500:]
         raise UnknownError(f"could not read the roles and databases of the cluster: {complaint}") from error
-    return facts, [name for name, one in facts["databases"].items() if one["connectable"]]
+    return facts, [name for name, one in facts["databases"].items() if one["connectable"] and not one["invalid"]]
 
 
 @contextlib.contextmanager
@@ -274,20 +279,29 @@ def _take_in(found: Content, database: str, done: Completed) -> None:
         database, {"relations": {}, "sequences": {}, "extensions": {}, "large_objects": {}, "counts": {}}
     )
     wanted: list[str] | None = None
+    counted: dict[str, t.Any] = {}
     for line in done.stdout.splitlines():
         with contextlib.suppress(ValueError):
             said = json.loads(line)
             if "wanted" in said:
                 wanted = said.pop("wanted") or []
+            if any(facts.get("oversized") for facts in said.get("relations", {}).values()):
+                counted |= said.pop("relations")
             for kind, facts in said.items():
                 mine[kind].update(facts or {})
     reason = _reason(done.stderr.strip())
     if wanted is None:
-        found.unseen[database] = reason
+        if lacking := lacking_rules.of(done.stderr):
+            found.lacking[database] = lacking
+        found.unseen[database] = lacking or reason
         return
     found.databases[database] = mine
+    # An error does not name its relation. So a count replaces a hash only if no error has another cause.
+    too_large = all(TOO_LARGE.match(one) for one in re.findall(r"(?:ERROR|FATAL): +(.*)", done.stderr))
     for relation in wanted:
-        if relation not in mine["relations"]:
+        if too_large and relation in counted:
+            mine["relations"].setdefault(relation, counted[relation])
+        elif relation not in mine["relations"]:
             found.unseen[f"{database}: {relation}"] = reason
 
 

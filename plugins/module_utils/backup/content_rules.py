@@ -11,14 +11,13 @@ from __future__ import annotations
 
 import typing as t
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import lacking_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
 Facts = t.Mapping[str, t.Any]
 
 #: Maximum number of names in a reason.
 NAMES = 5
-#: Errors about an extension's missing library. Then this host lacks a package, and the backup is not damaged.
-LACKING = ("could not access file", "must be loaded via", "could not load library")
 LARGE_OBJECTS = ("pg_catalog.pg_largeobject", "pg_catalog.pg_largeobject_metadata")
 
 
@@ -28,7 +27,8 @@ def compare(expected: Facts, found: Facts, *, thorough: bool = False) -> list[Ch
     :param thorough: relations whose rows were only counted are unknown.
     """
     unseen = expected["unseen"]
-    expected, found = _seen(expected, unseen), _seen(found, unseen)
+    lacking = found.get("lacking", {})
+    expected, found = (_seen(side, {**unseen, **lacking}) for side in (expected, found))
     relations = _relations(expected, found)
     checks = [
         _relation_check("content: tables", "tables", relations, lambda name: not _catalog(name)),
@@ -42,6 +42,9 @@ def compare(expected: Facts, found: Facts, *, thorough: bool = False) -> list[Ch
         _same("content: indexes and constraints", _by_database(expected, "counts"), _by_database(found, "counts")),
         _unseen(unseen),
     ]
+    if lacking:
+        told = _listed([f"{database}: {what}" for database, what in sorted(lacking.items())])
+        checks.append(Check("content: this host can read every database", Verdict.UNKNOWN, told))
     if thorough:
         counted = [name for name, (wanted, _got) in relations.items() if wanted is not None and wanted["hash"] is None]
         counts = f"rows were counted, but not hashed, in {_listed(counted)}"
@@ -60,6 +63,11 @@ def not_tested(expected: Facts) -> list[str]:
     ]
     return [
         *found,
+        *(
+            f"content of {database}, which an interrupted DROP DATABASE left invalid"
+            for database, facts in expected["cluster"]["databases"].items()
+            if facts.get("invalid")
+        ),
         "content of unlogged, temporary and foreign tables, which no backup holds",
         "content of materialized views and generated columns, which PostgreSQL computes from tables",
     ]
@@ -95,7 +103,7 @@ def _relation_check(name: str, what: str, relations: t.Mapping[str, Pair], mine:
     chosen = {full: pair for full, pair in relations.items() if mine(full.split(": ", 1)[1])}
     faults = {full: fault for full, pair in chosen.items() if (fault := _fault(*pair))}
     if faults:
-        lacking = all(any(words in fault for words in LACKING) for fault in faults.values())
+        lacking = lacking_rules.of_all(faults.values())
         told = _listed([f"{full} {fault}" for full, fault in faults.items()])
         return Check(name, Verdict.UNKNOWN if lacking else Verdict.FAILED, told)
     if not chosen:
@@ -114,6 +122,8 @@ def _fault(was: t.Mapping[str, t.Any] | None, now: t.Mapping[str, t.Any] | None)
         return "is new"
     if was["rows"] != now["rows"]:
         return f"has {now['rows']} rows and had {was['rows']}"
+    if was["hash"] is not None and now.get("oversized"):
+        return "has a row that is too large to read, and had none"
     if None not in (was["hash"], now["hash"]) and was["hash"] != now["hash"]:
         return "has the same number of rows, but with different content"
     return ""

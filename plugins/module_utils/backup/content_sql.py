@@ -43,12 +43,15 @@ SELECT c.oid, n.nspname, c.relname, c.relfilenode, format('%I.%I', n.nspname, c.
 """
 
 #: A snapshot does not cover sequences. So a session reads them before it reports that it has begun, while replay is
-#: paused.
-SEQUENCES = """
-SELECT json_build_object('sequences', json_object_agg(format('%I.%I', n.nspname, c.relname),
-         json_build_object('last', pg_sequence_last_value(c.oid), 'step', s.seqincrement)))
-  FROM pg_sequence s JOIN pg_class c ON c.oid = s.seqrelid JOIN pg_namespace n ON n.oid = c.relnamespace
- WHERE c.relpersistence = 'p';
+#: paused. A sequence stays locked until its transaction ends, so each transaction reads only 50 of them.
+SEQUENCES = r"""
+SELECT format($$
+  SELECT json_build_object('sequences', json_object_agg(format('%%I.%%I', n.nspname, c.relname),
+           json_build_object('last', pg_sequence_last_value(c.oid), 'step', s.seqincrement)))
+    FROM pg_sequence s JOIN pg_class c ON c.oid = s.seqrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+   WHERE c.relpersistence = 'p' AND s.seqrelid = ANY (%L::oid[])$$, array_agg(seqrelid))
+  FROM (SELECT seqrelid, row_number() OVER () / 50 AS batch FROM pg_sequence) AS numbered GROUP BY batch
+\gexec
 """
 OBJECTS = """
 SELECT json_build_object('extensions', (SELECT json_object_agg(extname, extversion) FROM pg_extension));
@@ -57,25 +60,37 @@ SELECT json_build_object('counts', json_build_object(
   'indexes', (SELECT count(*) FROM pg_index WHERE indisvalid), 'constraints', (SELECT count(*) FROM pg_constraint),
   'triggers', (SELECT count(*) FROM pg_trigger), 'functions', (SELECT count(*) FROM pg_proc)));
 """
-#: Three statements for each relation, the largest relation first. If one fails, the next ones do not run. COPY of a
-#: table runs no code of its owner, but a SELECT would: the planner calls functions in expressions of indexes and
-#: statistics. The last statement finds a table that was rewritten since the snapshot, because its rows have another
-#: order.
+#: Three statements for a relation. If one fails, the next ones do not run. COPY of a table runs no code of its owner,
+#: but a SELECT would: the planner calls functions in expressions of indexes and statistics. The last statement finds a
+#: table that was rewritten since the snapshot, because its rows have another order.
+COPY = r"""format(
+    'SELECT %L; COPY %I.%I %s TO STDOUT (ENCODING ''SQL_ASCII''); SELECT %L WHERE %s IN (0, pg_relation_filenode(%s))',
+    '\' || json_build_object('begin', name), nspname, relname, CASE WHEN hashed THEN steady ELSE narrow END,
+    '\' || json_build_object('end', json_build_object(name, json_build_object(
+      {more}'hashed', hashed, 'bytes', bytes, 'written', coalesce(written, 0)))), relfilenode, oid)"""
+#: Reads each relation, the largest one first. The rollback keeps the snapshot, ends an error, and releases the
+#: relation's lock. Thousands of locks would fill the lock table, which replay and all other sessions need, too.
+#: A prepared statement survives the rollback, so it marks a relation that could not be read.
 READ = r"""
+\set ON_ERROR_ROLLBACK off
+SAVEPOINT unlocked;
 WITH known AS ({relations}),
 ranked AS (SELECT *, sum(bytes) OVER (ORDER BY bytes, name) AS upto,
                   row_number() OVER (ORDER BY bytes DESC, name) AS place FROM known),
 mine AS (SELECT *, {hashed} AS hashed FROM ranked WHERE place % {sessions} = {part})
-SELECT statement FROM (
+SELECT statement, 'ROLLBACK TO unlocked' FROM (
   SELECT 1, 0::bigint, format('SELECT %L', '\' || json_build_object('wanted', json_agg(name))) FROM mine
   UNION ALL
-  SELECT 0, bytes, format(
-    'SELECT %L; COPY %I.%I %s TO STDOUT (ENCODING ''SQL_ASCII''); SELECT %L WHERE %s IN (0, pg_relation_filenode(%s))',
-    '\' || json_build_object('begin', name), nspname, relname, CASE WHEN hashed THEN steady ELSE narrow END,
-    '\' || json_build_object('end', json_build_object(name, json_build_object(
-      'hashed', hashed, 'bytes', bytes, 'written', coalesce(written, 0)))), relfilenode, oid)
-    FROM mine
+  SELECT 0, bytes, format('PREPARE unread_%1$s AS SELECT; %2$s; DEALLOCATE unread_%1$s', oid, {copy}) FROM mine
 ) AS statements (first, bytes, statement) ORDER BY first DESC, bytes DESC
+\gexec
+ROLLBACK TO unlocked;
+"""
+#: Counts the rows of relations that could not be read, in case one row was too large.
+COUNT = rf"""
+SELECT {COPY.format(more="'oversized', true, ")}, 'ROLLBACK TO unlocked'
+  FROM ({RELATIONS} AND c.reltoastrelid <> 0 AND 'unread_' || c.oid IN (SELECT name FROM pg_prepared_statements))
+       AS known, (SELECT false AS hashed) AS how
 \gexec
 """
 
@@ -98,6 +113,7 @@ SELECT json_build_object(
   'tablespaces', (SELECT json_object_agg(spcname, md5(to_jsonb(s)::text)) FROM pg_tablespace s),
   'databases', (SELECT json_object_agg(datname, json_build_object(
       'connectable', datallowconn, 'encoding', pg_encoding_to_char(encoding), 'collate', datcollate, 'ctype', datctype,
+      'invalid', datconnlimit = -2,
       'provider', to_jsonb(d)->>'datlocprovider', 'collation_recorded', to_jsonb(d)->>'datcollversion',
       'collation_actual', {actual})) FROM pg_database d)
 )
@@ -115,16 +131,18 @@ def session(token: str, limit: int | None, part: int, sessions: int) -> str:
     :param limit: hash the smallest relations up to this total of bytes; None: hash all.
     """
     hashed = "true" if limit is None else f"upto <= {int(limit)}"
-    read = READ.format(relations=RELATIONS, sessions=sessions, part=part, hashed=hashed)
+    read = READ.format(relations=RELATIONS, sessions=sessions, part=part, hashed=hashed, copy=COPY.format(more=""))
     return "\n".join(
         [
+            SEQUENCES if part == 0 else "",
             r"\set ON_ERROR_ROLLBACK on",
             "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;",
-            SEQUENCES if part == 0 else "SELECT '{}';",
+            "SELECT '{}';",
             rf"SELECT set_config('application_name', '{token}', false) \g /dev/null",
             OBJECTS if part == 0 else "",
             PIPE,
             read,
+            COUNT,
             r"\o",
             "COMMIT;",
         ]

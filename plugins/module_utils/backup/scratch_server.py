@@ -17,6 +17,7 @@ import subprocess
 import typing as t
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import lacking_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.scratch import Scratch
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import Accounts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER
@@ -73,6 +74,7 @@ SETTINGS = {
     "log_destination": "stderr",
     "log_min_messages": "warning",
     "log_line_prefix": "",
+    "lc_messages": "C",
     "external_pid_file": "",
     "cluster_name": "scratch",
 }
@@ -88,6 +90,8 @@ SELECT format('GRANT EXECUTE ON FUNCTION %s TO {READER["name"]}', objid::regproc
  WHERE classid = 'pg_proc'::regclass AND deptype = 'e' AND extname = 'amcheck'
 \gexec
 """
+#: A login that PostgreSQL refuses after its recovery. Waiting does not help then.
+REFUSED = re.compile(r'FATAL: +((?:database locale|database "|role ").*)')
 CONNECTABLE = "SELECT json_agg(datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
 
 
@@ -115,7 +119,7 @@ class Server:
         """Wait until the recovery has ended. Then create the role that reads databases, if an older cluster lacks it.
 
         :raises RecoveryDied: the server stopped during recovery.
-        :raises UnknownError: ``timeout`` seconds passed.
+        :raises UnknownError: ``timeout`` seconds passed, or the recovered server refuses the login.
         """
 
         def answered() -> bool | None:
@@ -123,7 +127,10 @@ class Server:
                 raise RecoveryDied(last_words(self.log))
             try:
                 return True if self.sql.value("SELECT pg_is_in_recovery()") == "f" else None
-            except CommandError:
+            except CommandError as error:
+                if refused := REFUSED.search(error.stderr_tail):
+                    why = lacking_rules.of(error.stderr_tail) or refused[1]
+                    raise UnknownError(f"the restored copy refuses the login: {why}") from error
                 return None
 
         poll(answered, timeout=timeout, interval=POLL_SECONDS, what="the recovery of the restored copy ends")

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 import typing as t
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import lacking_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
@@ -19,6 +20,7 @@ OUT_OF_REACH = (
     "refuses the key",
     "gave no answer",
     "another pgBackRest process",
+    "versions of pgBackRest differ",
 )
 LINES = 3
 #: Debian keeps these files outside the data directory. A restored cluster needs them to start as before.
@@ -85,6 +87,9 @@ def structure(rc: int, text: str, *, thorough: bool) -> Check:
     if rc == 0:
         how = "tables, and that each index has each row" if thorough else "tables, btree indexes and catalogs"
         return Check(name, Verdict.PASSED, f"pg_amcheck found no damage; it checked {how}")
+    # Each finding begins with the kind of its relation.
+    if lacking := lacking_rules.of_all(re.split(r"\n(?=heap table |btree index )", text)):
+        return Check(name, Verdict.UNKNOWN, f"pg_amcheck could not check everything: {lacking}")
     if rc == 2:
         return Check(name, Verdict.FAILED, f"pg_amcheck found damage: {_some(lines)}")
     return Check(name, Verdict.UNKNOWN, f"pg_amcheck ended with exit code {rc}: {_some(lines)}")
@@ -150,6 +155,8 @@ def configuration(files: t.Mapping[str, t.Any] | None, broken: t.Sequence[str], 
         return Check(name, Verdict.FAILED, f"the copy of {', '.join(broken)} in the manifest is damaged")
     if complaint is None:
         return Check(name, Verdict.UNKNOWN, "PostgreSQL did not check the copy of the configuration")
+    if lacking := lacking_rules.of_all(line for line in complaint.splitlines() if "contains errors" not in line):
+        return Check(name, Verdict.UNKNOWN, f"PostgreSQL could not check the copy of the configuration: {lacking}")
     if complaint:
         said = f"PostgreSQL cannot read the copy of the configuration: {_some(complaint.splitlines())}"
         return Check(name, Verdict.FAILED, said)

@@ -19,6 +19,7 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
     content_facts,
     content_manifest,
+    lacking_rules,
     scratch,
     scratch_server,
 )
@@ -217,6 +218,8 @@ def _markers(order: Order, server: scratch_server.Server) -> Check | None:
         return None
     # COPY refuses a view, which could run code of its owner.
     done = server.sql.reader().script(order.marker_database, "COPY resilience.marker (name) TO STDOUT;\n", timeout=60)
+    if lacking := lacking_rules.of(done.stderr):
+        return Check("markers: from both sides", Verdict.UNKNOWN, lacking)
     if done.stderr.strip():
         return Check("markers: from both sides", Verdict.FAILED, done.stderr.strip().splitlines()[-1])
     there = done.stdout.splitlines()

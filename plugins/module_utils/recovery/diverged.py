@@ -236,7 +236,9 @@ def rows_in(server: LocalServer, written: Written) -> tuple[list[str], dict[str,
     changed = written.by_relation()
     rows: list[str] = []
     tables: dict[str, dict[str, int]] = {}
-    databases = json.loads(server.value("SELECT json_object_agg(oid, datname) FROM pg_database WHERE datallowconn"))
+    # An interrupted DROP DATABASE sets datconnlimit to -2. Such a database accepts no connection.
+    valid = "SELECT json_object_agg(oid, datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
+    databases = json.loads(server.value(valid))
     for oid, name in databases.items():
         nodes = {node: counted for (database, node), counted in changed.items() if database == int(oid)}
         if not nodes:
