@@ -128,6 +128,11 @@ free:
   description: Free disk space before the restore, in bytes.
   returned: for restored
   type: int
+wal_directory:
+  description: >-
+    The directory that C(pg_wal) links to, before and after the restore. None if WAL goes into the data directory.
+  returned: for restored
+  type: str
 keeps:
   description: Whether this run keeps the old data directory.
   returned: for restored

@@ -33,6 +33,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
     demotion,
+    linked_wal,
     received_wal,
     reused_data,
 )
@@ -174,14 +175,19 @@ class Place:
         """Whether a recovery was prepared and has not ended. Then these data come only from the repository."""
         return (self.data_dir / "recovery.signal").exists()
 
+    def wal_directory(self, state: t.Mapping[str, t.Any]) -> Path | None:
+        """The directory that pg_wal links to, or did before an interrupted restore; None if there is no usable one."""
+        link = self.data_dir / "pg_wal"
+        earlier = state.get("wal_directory") if _taken_up(self, state) else None
+        found = os.path.realpath(link) if link.is_symlink() else earlier
+        if found is None:
+            return None
+        with owned_files.as_user(self.os_user):
+            return Path(found) if linked_wal.usable(Path(found), self.data_dir) else None
+
     def used_bytes(self) -> int:
         """The disk space that the directory's present content uses."""
-        # A folder may disappear meanwhile, if the restore of a killed run still works on it.
-        return sum(
-            _disk_bytes(Path(folder, name))
-            for folder, folders, files in os.walk(self.data_dir)
-            for name in (*folders, *files)
-        )
+        return _tree_bytes(self.data_dir)
 
     def free_bytes(self) -> int:
         existing = self.data_dir if self.data_dir.exists() else self.data_dir.parent
@@ -201,12 +207,15 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
     _demand_same_cluster(place, stanza, repo, run)
     backup = _backup(stanza, repo, request)
     keeps = request.keep and place.whole() and not _taken_up(place, read_state())
+    wal = place.wal_directory(read_state())
     if keeps:
         _demand_keepable(place)
-    if keeps or not place.whole():
-        _demand_room(place, backup, there=0 if keeps else place.used_bytes())
+        _demand_room(place, backup, more=_tree_bytes(wal) if wal else 0)
+    elif not place.whole():
+        _demand_room(place, backup, there=place.used_bytes())
     return {
-        "argv": client.argv(*request.options(client), "restore"),
+        "argv": client.argv(*_link_options(wal), *request.options(client), "restore"),
+        "wal_directory": str(wal) if wal else None,
         "repo": repo,
         "set": request.set or backup.label,
         "started": backup.started,
@@ -234,18 +243,25 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
     state = read_state()
     aside = f"{place.data_dir}.kept-{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}" if planned["keeps"] else None
     kept = aside or (state.get("kept") if _taken_up(place, state) else None)
-    write_state({"state": "restoring", "kept": kept, "options": request.options(client)})
+    wal = planned["wal_directory"]
+    if wal:
+        with owned_files.as_user(place.os_user):
+            linked_wal.remove_lost_and_found(Path(wal))
+    write_state({"state": "restoring", "kept": kept, "wal_directory": wal, "options": request.options(client)})
     if aside:
         with owned_files.as_owner(place.data_dir):
             place.data_dir.rename(aside)
     owned_files.make_directory(place.data_dir, place.os_user, 0o700)
     place.forget_killed()
+    if wal and not place.whole():
+        with owned_files.as_user(place.os_user):
+            linked_wal.vacate(Path(wal), Path(kept) if kept else None, timeout, run)
     reused = 0
     if kept and request.reuse:
         with owned_files.as_user(place.os_user):
             reused = reused_data.copy(Path(kept), place.data_dir, planned["started"], timeout, run)
     delta = ["--delta"] if request.delta or any(place.data_dir.iterdir()) else []
-    arguments = [*delta, *request.options(client), "restore"]
+    arguments = [*delta, *_link_options(wal), *request.options(client), "restore"]
     try:
         done = client.call(*arguments, timeout=timeout)
     except CommandFailed as error:
@@ -347,6 +363,17 @@ def _taken_up(place: Place, state: t.Mapping[str, t.Any]) -> bool:
     )
 
 
+def _tree_bytes(directory: Path) -> int:
+    # A folder may disappear meanwhile, if the restore of a killed run still works on it.
+    return sum(
+        _disk_bytes(Path(folder, name)) for folder, folders, files in os.walk(directory) for name in (*folders, *files)
+    )
+
+
+def _link_options(wal: Path | str | None) -> list[str]:
+    return [f"--link-map=pg_wal={wal}"] if wal else []
+
+
 def _disk_bytes(path: Path) -> int:
     try:
         return path.lstat().st_blocks * DISK_BLOCK
@@ -354,12 +381,13 @@ def _disk_bytes(path: Path) -> int:
         return 0
 
 
-def _demand_room(place: Place, backup: Backup, *, there: int) -> None:
+def _demand_room(place: Place, backup: Backup, *, there: int = 0, more: int = 0) -> None:
     """Check that the disk has room for the new data.
 
     :param there: bytes of present data that the new data replace, such as those of an interrupted run.
+    :param more: bytes of old WAL that move to this disk.
     """
-    needed, free = max(0, int(backup.size * ROOM) - there), place.free_bytes()
+    needed, free = max(0, int(backup.size * ROOM) + more - there), place.free_bytes()
     if free < needed:
         raise RefusedError(
             "the disk has no room for the restored data beside the old data",

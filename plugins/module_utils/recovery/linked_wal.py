@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keeps pg_wal on its own disk during a restore. By default, pgBackRest replaces the link by a directory.
+
+The owner of the data decides where the link leads, so the caller acts as that user. Each step can be repeated.
+"""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
+
+
+def usable(directory: Path, data_dir: Path) -> bool:
+    """Whether pgBackRest can link pg_wal to this directory. A lost disk must not prevent a restore."""
+    return (
+        os.access(directory, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
+        and directory.stat().st_uid == os.geteuid()
+        and not directory.is_relative_to(data_dir.resolve())
+        and not data_dir.resolve().is_relative_to(directory)
+    )
+
+
+def remove_lost_and_found(directory: Path) -> None:
+    """The root of a file system has this directory, and pgBackRest cannot read it.
+
+    :raises RefusedError: it is not empty.
+    """
+    path = directory / "lost+found"
+    if path.exists():
+        with owned_files.refusing(path, "removed"):
+            path.rmdir()
+
+
+def vacate(directory: Path, kept: Path | None, timeout: float, run: Runner) -> None:
+    """Empty the directory for the new WAL. Kept data cannot start without their WAL, so they first get a copy."""
+    if kept is not None:
+        link, copy = kept / "pg_wal", kept / "pg_wal.copy"
+        if link.is_symlink():
+            run(["cp", "--archive", "--no-target-directory", str(directory), str(copy)], timeout=timeout)
+            run(["sync", "--file-system", str(copy)], timeout=timeout)
+            link.unlink()
+        if copy.exists():
+            copy.rename(link)
+            owned_files.sync(kept)
+    run(["find", str(directory), "-mindepth", "1", "-delete"], timeout=timeout)
