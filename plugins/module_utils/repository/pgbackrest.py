@@ -32,8 +32,14 @@ LOCKED = 50
 
 WRONG_KEY = "the repository's key is wrong"
 NO_PRIMARY, NO_HOST = "no primary could be reached", "a host cannot be reached"
-#: Pattern of an error message, its meaning, and the next step. The first match counts.
+TWO_VERSIONS = r"expected value '([^']+)' for greeting key 'version' but got '([^']+)'"
+#: Pattern of an error message, its meaning with the pattern's groups, and the next step. The first match counts.
 MEANINGS: tuple[tuple[str, str, str], ...] = (
+    (
+        TWO_VERSIONS,
+        r"the versions of pgBackRest differ: \1 on this host, \2 on the other host",
+        "install the same version on all members and repository hosts, then restart pgbackrest.service on them",
+    ),
     (
         r"CryptoError: unable to flush|is or was the repo encrypted|key/value found outside of section",
         WRONG_KEY,
@@ -376,8 +382,8 @@ def parse_listing(text: str) -> dict[str, File | None]:
 def meaning(complaint: str) -> tuple[str, str] | None:
     """Return the meaning of pgBackRest's error message and the next step; None for an unknown message."""
     for pattern, what, step in MEANINGS:
-        if re.search(pattern, complaint, re.DOTALL):
-            return what, step
+        if found := re.search(pattern, complaint, re.DOTALL):
+            return found.expand(what), step
     return None
 
 
@@ -386,6 +392,9 @@ def explained(error: CommandFailed) -> CommandFailed:
     complaint = error.stderr_tail
     # The ERROR line decides. A WARN line may only report a member that is down.
     found = meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
+    if (found is None or found[0] == NO_PRIMARY) and re.search(TWO_VERSIONS, complaint):
+        # pgBackRest only warns about a member with another version, and then misses that member.
+        found = meaning(complaint)
     said = complaint.strip().split("\n")[-1] or "it printed no error"
     what, step = found or (said, "read pgBackRest's log in /var/log/pgbackrest on this host")
     command = next((a for a in error.argv[2:] if not a.startswith("-")), "")
