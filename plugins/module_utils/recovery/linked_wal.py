@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Keeps pg_wal on its own disk during a restore. By default, pgBackRest replaces the link by a directory.
 
-The owner of the data decides where the link leads, so the caller acts as that user. Each step can be repeated.
+The owner of the data decides where the link leads, so this code acts as that user. Each step can be repeated.
 """
 
 from __future__ import annotations
@@ -15,36 +15,38 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 
 
-def usable(directory: Path, data_dir: Path) -> bool:
+def usable(directory: Path, data_dir: Path, user: str) -> bool:
     """Whether pgBackRest can link pg_wal to this directory. A lost disk must not prevent a restore."""
-    return (
-        os.access(directory, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
-        and directory.stat().st_uid == os.geteuid()
-        and not directory.is_relative_to(data_dir.resolve())
-        and not data_dir.resolve().is_relative_to(directory)
-    )
+    with owned_files.as_user(user):
+        return (
+            os.access(directory, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
+            and directory.stat().st_uid == os.geteuid()
+            and not directory.is_relative_to(data_dir.resolve())
+            and not data_dir.resolve().is_relative_to(directory)
+        )
 
 
-def remove_lost_and_found(directory: Path) -> None:
+def remove_lost_and_found(directory: Path, user: str) -> None:
     """The root of a file system has this directory, and pgBackRest cannot read it.
 
     :raises RefusedError: it is not empty.
     """
     path = directory / "lost+found"
-    if path.exists():
-        with owned_files.refusing(path, "removed"):
+    with owned_files.as_user(user), owned_files.refusing(path, "removed"):
+        if path.exists():
             path.rmdir()
 
 
-def vacate(directory: Path, kept: Path | None, timeout: float, run: Runner) -> None:
+def vacate(directory: Path, kept: Path | None, user: str, timeout: float, run: Runner) -> None:
     """Empty the directory for the new WAL. Kept data cannot start without their WAL, so they first get a copy."""
-    if kept is not None:
-        link, copy = kept / "pg_wal", kept / "pg_wal.copy"
-        if link.is_symlink():
-            run(["cp", "--archive", "--no-target-directory", str(directory), str(copy)], timeout=timeout)
-            run(["sync", "--file-system", str(copy)], timeout=timeout)
-            link.unlink()
-        if copy.exists():
-            copy.rename(link)
-            owned_files.sync(kept)
-    run(["find", str(directory), "-mindepth", "1", "-delete"], timeout=timeout)
+    with owned_files.as_user(user):
+        if kept is not None:
+            link, copy = kept / "pg_wal", kept / "pg_wal.copy"
+            if link.is_symlink():
+                run(["cp", "--archive", "--no-target-directory", str(directory), str(copy)], timeout=timeout)
+                run(["sync", "--file-system", str(copy)], timeout=timeout)
+                link.unlink()
+            if copy.exists():
+                copy.rename(link)
+                owned_files.sync(kept)
+        run(["find", str(directory), "-mindepth", "1", "-delete"], timeout=timeout)

@@ -180,10 +180,7 @@ class Place:
         link = self.data_dir / "pg_wal"
         earlier = state.get("wal_directory") if _taken_up(self, state) else None
         found = os.path.realpath(link) if link.is_symlink() else earlier
-        if found is None:
-            return None
-        with owned_files.as_user(self.os_user):
-            return Path(found) if linked_wal.usable(Path(found), self.data_dir) else None
+        return Path(found) if found and linked_wal.usable(Path(found), self.data_dir, self.os_user) else None
 
     def used_bytes(self) -> int:
         """The disk space that the directory's present content uses."""
@@ -245,8 +242,7 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
     kept = aside or (state.get("kept") if _taken_up(place, state) else None)
     wal = planned["wal_directory"]
     if wal:
-        with owned_files.as_user(place.os_user):
-            linked_wal.remove_lost_and_found(Path(wal))
+        linked_wal.remove_lost_and_found(Path(wal), place.os_user)
     write_state({"state": "restoring", "kept": kept, "wal_directory": wal, "options": request.options(client)})
     if aside:
         with owned_files.as_owner(place.data_dir):
@@ -254,8 +250,7 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
     owned_files.make_directory(place.data_dir, place.os_user, 0o700)
     place.forget_killed()
     if wal and not place.whole():
-        with owned_files.as_user(place.os_user):
-            linked_wal.vacate(Path(wal), Path(kept) if kept else None, timeout, run)
+        linked_wal.vacate(Path(wal), Path(kept) if kept else None, place.os_user, timeout, run)
     reused = 0
     if kept and request.reuse:
         with owned_files.as_user(place.os_user):
