@@ -124,8 +124,9 @@
         outage_expected: false
         failures_allowed: false
         required_phases: [t9, t10]
-        not_held: "{{ gateways | difference([gateway]) | map('regex_replace', '^(.*)$', 'Clients of gateway \\1, which did not wait at the gateway') }}"
-        not_tested: "{{ not_held + plan.not_tested | default([]) }}"
+        not_tested: >-
+          {{ gateways | difference([gateway]) | map('regex_replace', '^', 'Clients of gateway ')
+             | map('regex_replace', '$', ', which did not wait at the gateway') | list + plan.not_tested | default([]) }}
 
     - name: Check that clients can write, and sign the evidence
       ansible.builtin.include_tasks: tasks/service_proven.yml
