@@ -58,6 +58,7 @@ action_groups:
     - rejoin
     - require
     - restore_plan_info
+    - restored_copy
     - restored_table
     - rto_timer
     - runbook
@@ -142,6 +143,8 @@ plugin_routing:
     recovery_window_info:
       action_plugin: fraiseql.resilience.require
     rejoin:
+      action_plugin: fraiseql.resilience.require
+    restored_copy:
       action_plugin: fraiseql.resilience.require
     restored_table:
       action_plugin: fraiseql.resilience.require

@@ -6,7 +6,8 @@
 #
 # Without --check, the repository host restores a temporary copy of the cluster, and the table appears as invoices_restored. The
 # output compares both tables, and has the SQL that merges or swaps them. Nothing is destroyed, so nothing is confirmed.
-# Several tables of one database are separated by commas.
+# Several tables of one database are separated by commas; shop.public.* is a schema, and shop.*.* a database. If the time is not known,
+# -e resilience_restore_before=drop (or truncate, update, delete) finds the mistake in the WAL.
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:
@@ -16,13 +17,20 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Require resilience_table and resilience_restore_time
+    - name: Require the tables, and the time or the kind of the mistake
       fraiseql.resilience.require:
-        that: resilience_table | default('', true) | length > 0 and resilience_restore_time | default('', true) | string | length > 0
+        that:
+          - resilience_table | default('', true) | length > 0
+          - >-
+            resilience_restore_before | default('', true) | lower
+            in ([''] if resilience_restore_time | default('', true) else ['drop', 'truncate', 'update', 'delete'])
         kind: input
-        message: resilience_table and resilience_restore_time must both be set
-        possible: values such as resilience_table=shop.public.invoices and resilience_restore_time="2026-12-18 16:18:57+00"
+        message: resilience_table must be set, and either resilience_restore_time or resilience_restore_before
+        possible: >-
+          values such as resilience_table=shop.public.invoices and resilience_restore_time="2026-12-18 16:18:57+00".
+          resilience_restore_before is drop, truncate, update or delete
         next_variables:
+          resilience_restore_before: null
           resilience_table: "{{ resilience_table | default('<database>.<schema>.<table>', true) }}"
           resilience_restore_time: "{{ resilience_restore_time | default('<time with offset from UTC>', true) }}"
 
@@ -38,7 +46,9 @@
   gather_facts: false
   vars:
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
-    time: "{{ resilience_restore_time | string }}"
+    asked_time: "{{ resilience_restore_time | default('', true) | string }}"
+    asked_mistake: "{{ resilience_restore_before | lower }}"
+    time: "{{ searched.time | default(asked_time) }}"
   tasks:
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -51,63 +61,8 @@
           {{ resilience_cluster }} has no primary, so no restored table can be loaded
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
 
-    - name: Check that the tables can be restored beside the current ones
-      fraiseql.resilience.restored_table:
-        state: planned
-        table: "{{ resilience_table }}"
-        time: "{{ time }}"
-        owner: "{{ resilience_table_owner | default(omit, true) }}"
-      delegate_to: "{{ cluster.primary }}"
-      register: present
-
-    # Recovery stops at a time only if a later transaction follows, and an idle cluster may have no later transaction.
-    - name: Commit a transaction so that WAL passes the restore time
-      ansible.builtin.include_tasks: tasks/member_sql.yml
-      vars:
-        member: "{{ cluster.primary }}"
-        statement: SELECT pg_current_xact_id()
-      when: not ansible_check_mode
-
-    - name: Archive the newest WAL of the primary
-      fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        state: checked
-      delegate_to: "{{ cluster.primary }}"
-      when: not ansible_check_mode
-
-    - name: Check that the recovery window includes the restore time
-      ansible.builtin.include_tasks: tasks/target_judged.yml
-      vars:
-        asked: "{{ repository }}"
-        # Check mode does not archive the newest WAL. The restore will.
-        awaited: "{{ ansible_check_mode and not present.archived }}"
-        restore:
-          type: "{{ 'default' if awaited else 'time' }}"
-          target: "{{ '' if awaited else time }}"
-          exclusive: false
-          timeline: "{{ resilience_restore_timeline | default(cluster.timeline or '') }}"
-          repo: "{{ resilience_restore_repo | default('') }}"
-
-    - name: Create a passphrase to encrypt the copied rows
-      ansible.builtin.set_fact:
-        table_passphrase: "{{ lookup('ansible.builtin.password', '/dev/null', length=40, chars=['ascii_letters', 'digits']) }}"
-      no_log: true
-
-    - name: Copy the tables out of a temporary restore of the cluster
-      fraiseql.resilience.restored_table:
-        state: extracted
-        table: "{{ resilience_table }}"
-        time: "{{ time }}"
-        present: "{{ present }}"
-        existed: "{{ resilience_table_existed | default(false) }}"
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        repo: "{{ window.target.repo }}"
-        set: "{{ window.target.set }}"
-        timeline: "{{ window.target.timeline }}"
-        passphrase: "{{ table_passphrase }}"
-        directory: "{{ resilience_verify_directory | default(omit) }}"
-      delegate_to: "{{ resilience_verify_host | default(repository) }}"
-      register: extracted
+    - name: Restore each table beside the current table
+      ansible.builtin.import_tasks: tasks/table_restored.yml
 
     - name: Show the plan to restore the tables
       ansible.builtin.debug:
@@ -117,21 +72,9 @@
           are free.
       when: ansible_check_mode
 
-    - name: Load each restored table beside the current table
+    - name: Report the restored tables
       when: not ansible_check_mode
       block:
-        - name: Load the restored rows and compare them with the current rows
-          fraiseql.resilience.restored_table:
-            state: loaded
-            table: "{{ resilience_table }}"
-            time: "{{ time }}"
-            owner: "{{ resilience_table_owner | default(omit, true) }}"
-            references: "{{ resilience_table_references | default(false) }}"
-            extracted: "{{ extracted }}"
-            passphrase: "{{ table_passphrase }}"
-          delegate_to: "{{ cluster.primary }}"
-          register: loaded
-
         - name: Add the SQL that merges or swaps the tables to the evidence
           fraiseql.resilience.evidence:
             state: added
@@ -167,7 +110,7 @@
         - name: Prevent later runs from replacing the restored tables
           fraiseql.resilience.restored_table:
             state: kept
-            table: "{{ resilience_table }}"
+            table: "{{ extracted.definitions | list }}"
             time: "{{ time }}"
           delegate_to: "{{ cluster.primary }}"
 

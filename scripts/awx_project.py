@@ -94,7 +94,9 @@ QUESTIONS: t.Final = {
     "resilience_incident_summary": Question("Summary", "What users notice"),
     "resilience_incident_note": Question("Note", "A line for the incident's timeline"),
     "resilience_table": Question("Tables", "Such as shop.public.invoices. Commas between several", required=True),
-    "resilience_restore_time": Question("Time", "Such as 2026-12-18 16:18:57+00", required=True),
+    "resilience_restore_time": Question("Time", "Such as 2026-12-18 16:18:57+00"),
+    "resilience_restore_before": Question("Mistake to find", "Without a time: drop, truncate, update or delete"),
+    "resilience_restore_since": Question("Search since", "Empty: one hour ago"),
     "resilience_break_glass": Question(
         "Reason to act without an approval", "Only in an emergency, if you are alone. The report shows the reason"
     ),
@@ -119,7 +121,10 @@ JOBS: t.Final = (
     Job("fleet_status", ("resilience_clusters",)),
     Job("fleet_verify", ("resilience_clusters", "resilience_verify_level", "resilience_verify_repo")),
     Job("keys"),
-    Job("restore_table", ("resilience_table", "resilience_restore_time")),
+    Job(
+        "restore_table",
+        ("resilience_table", "resilience_restore_time", "resilience_restore_before", "resilience_restore_since"),
+    ),
     Job("availability_report", ("resilience_report_month",)),
     Job("backup_report", ("resilience_report_month",)),
     Job("configure", name="drift", variables={"resilience_configure_report": True}, check=True),

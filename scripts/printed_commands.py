@@ -36,6 +36,7 @@ NOT_IN_LAB = {
     "rotate_passwords": "needs new passwords: tests/acceptance/test_passwords.py",
     "restore_commit": "needs a restore before it: drill data_loss",
     "restore_table": "needs a damaged table and a time: tests/unit/plugins/modules/test_restored_table.py",
+    "restore_copy": "leaves a server that runs for hours: tests/acceptance/test_everyday.py",
     "acknowledge": "needs an alert: tests/unit/roles/monitoring/test_escalation.py",
     "incident": "needs receivers of alerts: tests/unit/roles/monitoring/test_escalation.py",
     "drill_summary": "needs a series of drills: make drill",

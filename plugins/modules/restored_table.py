@@ -31,6 +31,8 @@ options:
   state:
     description:
       - V(planned) checks the request on the primary. It changes nothing.
+      - V(searched) runs on the repository host. It finds the mistake O(before) in the archived WAL. To find a drop, it
+        restores up to two temporary copies, also in check mode. If several transactions match, it fails and lists them.
       - V(extracted) runs on the repository host. It restores a temporary copy of the cluster to O(time), and stores the
         rows of the tables in the repository, encrypted with O(passphrase).
       - V(loaded) runs on the primary. It creates the restored tables, loads the rows, and compares them with those of
@@ -38,19 +40,27 @@ options:
       - V(kept) marks the restored tables as finished, so that the next run does not replace them.
     type: str
     required: true
-    choices: [planned, extracted, loaded, kept]
+    choices: [planned, searched, extracted, loaded, kept]
   table:
     description:
       - Database, schema and table, such as C(shop.public.invoices). Names are written as PostgreSQL shows them.
       - A name with a dot needs double quotes.
+      - C(shop.public.*) and C(shop.*.*) stand for all tables at O(time). V(loaded) and V(kept) need their names, which
+        are the keys of RV(definitions).
       - All tables must be in the same database.
     type: list
     elements: str
     required: true
   time:
-    description: The time to restore, with its offset from UTC.
+    description: The time to restore, with its offset from UTC. Only V(planned) and V(searched) work without it.
     type: str
-    required: true
+  before:
+    description: The kind of the mistake, for V(searched).
+    type: str
+    choices: [drop, truncate, update, delete]
+  since:
+    description: The time at which the search begins, with its offset from UTC. The default is one hour ago.
+    type: str
   owner:
     description: >-
       Role that owns the restored tables. The default is the owner of the current table, or the owner that a dropped
@@ -58,7 +68,7 @@ options:
       PostgreSQL's own.
     type: str
   present:
-    description: The result of V(planned), for V(extracted).
+    description: The result of V(planned), for V(searched) and V(extracted).
     type: dict
   existed:
     description: >-
@@ -67,19 +77,18 @@ options:
     type: bool
     default: false
   stanza:
-    description: Name of the stanza, for V(extracted).
+    description: Name of the stanza, for V(searched) and V(extracted).
     type: str
   repo:
-    description: Number of the repository that contains the backup, for V(extracted).
+    description: Number of the repository to read, for V(searched) and V(extracted). The default is the first one.
     type: int
-    default: 1
   set:
     description: >-
       Label of the backup to restore, for V(extracted). M(fraiseql.resilience.recovery_window_info) returns
       it.
     type: str
   timeline:
-    description: Number of the timeline to follow, for V(extracted).
+    description: Number of the timeline to follow, for V(searched) and V(extracted).
     type: int
   passphrase:
     description: Passphrase for the rows on their way, for V(extracted) and V(loaded). Use a new one for each run.
@@ -112,8 +121,8 @@ options:
     default: postgres
   descriptor:
     description: >-
-      JSON file that describes this host. The default is C(/etc/fraiseql-resilience/repository.json) for V(extracted),
-      else C(/etc/fraiseql-resilience/member.json).
+      JSON file that describes this host. The default is C(/etc/fraiseql-resilience/repository.json) for V(searched)
+      and V(extracted), else C(/etc/fraiseql-resilience/member.json).
     type: path
   timeout:
     description: Seconds that the step may take.
@@ -142,6 +151,18 @@ archived:
   description: Whether WAL from after O(time) is archived already.
   returned: for planned
   type: bool
+numbers:
+  description: The numbers by which WAL names the database and the current tables.
+  returned: for planned
+  type: dict
+mistake:
+  description: The transaction that was found, in words.
+  returned: for searched
+  type: str
+time:
+  description: The time just before that transaction.
+  returned: for searched
+  type: str
 tables:
   description:
     - For V(planned), whether each table exists now (C(exists)), the transaction that created it (C(created_by)), and
@@ -172,6 +193,9 @@ tables:
     missing_parts:
       description: Indexes, constraints, defaults and sequences that could not be created, with the reason.
       type: dict
+    large_objects:
+      description: The table with the restored pages of large objects. Null if there are none.
+      type: str
     merge:
       description: SQL that copies restored rows into the present table, by purpose.
       type: dict
@@ -228,7 +252,7 @@ sql:
   type: str
 """
 
-import json
+import time
 import typing as t
 from pathlib import Path
 
@@ -237,25 +261,35 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, loading, rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    extraction,
+    loading,
+    mistake_rules,
+    mistakes,
+    points,
+    rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
 
-FOLDER = "/etc/fraiseql-resilience"
+SEARCHED_SECONDS = 3600
 
 
 def argument_spec() -> dict[str, t.Any]:
     return {
-        "state": {"type": "str", "required": True, "choices": ["planned", "extracted", "loaded", "kept"]},
+        "state": {"type": "str", "required": True, "choices": ["planned", "searched", "extracted", "loaded", "kept"]},
         "table": {"type": "list", "elements": "str", "required": True},
-        "time": {"type": "str", "required": True},
+        "time": {"type": "str"},
+        "before": {"type": "str", "choices": list(mistake_rules.KINDS)},
+        "since": {"type": "str"},
         "owner": {"type": "str"},
         "present": {"type": "dict"},
         "existed": {"type": "bool", "default": False},
         "stanza": {"type": "str"},
-        "repo": {"type": "int", "default": 1},
+        "repo": {"type": "int"},
         "set": {"type": "str"},
         "timeline": {"type": "int"},
         "passphrase": {"type": "str", "no_log": True},
@@ -271,37 +305,41 @@ def argument_spec() -> dict[str, t.Any]:
 
 
 REQUIRED_IF = [
-    ("state", "extracted", ("present", "stanza", "set", "timeline", "passphrase")),
-    ("state", "loaded", ("extracted", "passphrase")),
+    ("state", "searched", ("before", "present", "stanza", "timeline")),
+    ("state", "extracted", ("time", "present", "stanza", "set", "timeline", "passphrase")),
+    ("state", "loaded", ("time", "extracted", "passphrase")),
+    ("state", "kept", ("time",)),
 ]
 
 
-def described(params: dict[str, t.Any], name: str) -> dict[str, t.Any]:
-    """The descriptor of this host.
+def repository(params: dict[str, t.Any]) -> tuple[scratch.Place, int]:
+    """The place for temporary copies on this repository host, and the number of its first repository."""
+    host = points.described("repository", params["descriptor"])
+    place = scratch.Place(
+        host["bin_dir"], params["user"], Path(params["directory"]), params["configuration"], params["restore_command"]
+    )
+    return place, min(host.get("repos") or [1])
 
-    :raises InputError: this host has none.
-    """
-    path = params["descriptor"] or f"{FOLDER}/{name}.json"
-    try:
-        found: dict[str, t.Any] = json.loads(Path(path).read_text(encoding="utf-8"))
-    except (OSError, ValueError) as error:
-        raise InputError(f"this host is not set up as {name}: {error}", given=path, next_playbook="site") from error
-    return found
+
+def searched(params: dict[str, t.Any], tables: list[Table], run: command.Runner) -> dict[str, t.Any]:
+    place, first = repository(params)
+    since = parse_time(params["since"]) if params["since"] else int(time.time()) - SEARCHED_SECONDS
+    order = mistakes.Order(
+        tables, params["present"]["numbers"], params["before"], since, params["repo"] or first, params["timeline"]
+    )
+    client = points.client_of(place, params["stanza"], run)
+    return {"changed": False, **mistakes.find(order, place, client, Deadline(params["timeout"]))}
 
 
 def extracted(
     params: dict[str, t.Any], tables: list[Table], *, check_mode: bool, run: command.Runner
 ) -> dict[str, t.Any]:
-    host = described(params, "repository")
-    place = scratch.Place(
-        host["bin_dir"], params["user"], Path(params["directory"]), params["configuration"], params["restore_command"]
-    )
-    through = min(host.get("repos") or [1])
+    place, through = repository(params)
     order = extraction.Order(
         tables={table: params["present"]["tables"][str(table)] for table in tables},
         time=params["time"],
         stanza=params["stanza"],
-        repo=params["repo"],
+        repo=params["repo"] or through,
         set=params["set"],
         timeline=params["timeline"],
         passphrase=params["passphrase"],
@@ -313,7 +351,7 @@ def extracted(
 
 
 def loaded(params: dict[str, t.Any], tables: list[Table], *, check_mode: bool, run: command.Runner) -> dict[str, t.Any]:
-    member = described(params, "member")
+    member = points.described("member", params["descriptor"])
     orders = [
         loading.Order(
             table=table,
@@ -347,12 +385,14 @@ def loaded(params: dict[str, t.Any], tables: list[Table], *, check_mode: bool, r
 
 def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> dict[str, t.Any]:
     tables = rules.parse(params["table"])
-    moment = parse_time(params["time"])
+    moment = parse_time(params["time"]) if params["time"] else 0.0
+    if params["state"] == "searched":
+        return searched(params, tables, run)
     if params["state"] == "extracted":
         return extracted(params, tables, check_mode=check_mode, run=run)
     if params["state"] == "loaded":
         return loaded(params, tables, check_mode=check_mode, run=run)
-    server = LocalServer.of(described(params, "member"), run)
+    server = LocalServer.of(points.described("member", params["descriptor"]), run)
     if params["state"] == "planned":
         return {"changed": False, **loading.planned(server, tables, moment, params["owner"])}
     changed = [loading.keep(server, table, params["time"], dry=check_mode) for table in tables]

@@ -59,12 +59,12 @@ class Hosts:
         assert ended.returncode == 0 or not check, ended.stderr
         return ended.stdout.strip()
 
-    def boot(self, name: str) -> None:
+    def boot(self, name: str, *options: str) -> None:
         self.made.append(name)
         self.podman(
             "run", "--detach", "--quiet", "--name", f"{self.prefix}-{name}", "--hostname", name, "--systemd=always",
             "--network", "none", "--security-opt", "label=disable", "--volume", f"{self.folder}:/etc/lab-host:ro",
-            self.image,
+            *options, self.image,
         )  # fmt: skip
         end = time.monotonic() + BOOT_SECONDS
         state = ""
@@ -72,7 +72,8 @@ class Hosts:
             assert time.monotonic() < end, f"{name} did not boot: {state}"
             time.sleep(0.5)
             state = self.podman("exec", f"{self.prefix}-{name}", "systemctl", "is-system-running", check=False)
-        self.run(name, "install -d /run/sshd")
+        # Without keys, the unit ssh fails some times, and removes this folder each time.
+        self.run(name, "systemctl stop ssh; install -d /run/sshd")
 
     def run(self, name: str, script: str) -> str:
         return self.podman("exec", f"{self.prefix}-{name}", "bash", "-c", script)

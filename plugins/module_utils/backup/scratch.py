@@ -139,9 +139,10 @@ class Scratch:
         return done.seconds
 
 
-def demand_room(place: Place, request: Request) -> dict[str, int]:
+def demand_room(place: Place, request: Request, variable: str = "resilience_verify_host") -> dict[str, int]:
     """Return the bytes that the restore needs, and the free bytes.
 
+    :param variable: the variable that chooses this host.
     :raises RefusedError: the disk has too little free space. Nothing was restored.
     """
     needed, free = request.needed_bytes, place.free_bytes()
@@ -150,7 +151,7 @@ def demand_room(place: Place, request: Request) -> dict[str, int]:
             f"the disk of {place.root} is too small for backup {request.backup.label} of {request.backup.size} bytes",
             given=f"{free // 2**20} MB free",
             possible=f"{-(-needed // 2**20)} MB or more",
-            next_step=f"free disk space in {place.root}, or choose another host with -e resilience_verify_host=<host>",
+            next_step=f"free disk space in {place.root}, or choose another host with -e {variable}=<host>",
         )
     return {"needed_bytes": needed, "free_bytes": free}
 
@@ -179,10 +180,13 @@ def alone(place: Place, *, timeout: float) -> t.Iterator[None]:
 
 
 @contextlib.contextmanager
-def made(place: Place, stanza: str, repo: int, *, run: Runner, keep: bool = False) -> t.Iterator[Scratch]:
+def made(
+    place: Place, stanza: str, repo: int, *, run: Runner, keep: bool = False, stays: bool = False
+) -> t.Iterator[Scratch]:
     """Create a folder for one restore from one repository. Remove it after the block.
 
     :param keep: keep the folder after a failure. The next verification removes it.
+    :param stays: keep the folder after a success.
     """
     owned_files.make_directory(place.root, place.user, 0o700)
     with owned_files.as_user(place.user):
@@ -206,7 +210,7 @@ def made(place: Place, stanza: str, repo: int, *, run: Runner, keep: bool = Fals
             yield Scratch(folder, place, client, own, {"PGBACKREST_CONFIG": f"{folder}/pgbackrest.conf"})
             well = True
         finally:
-            if well or not keep:
+            if not (stays if well else keep):
                 shutil.rmtree(folder, ignore_errors=True)
 
 

@@ -163,19 +163,23 @@ def started(scratch: Scratch, least: t.Mapping[str, int], *, workers: int) -> t.
     for name, text in (("hba", "local all all trust\n"), ("ident", ""), ("postgresql.conf", "")):
         (folder / name).write_text(text, encoding="utf-8")
         (folder / name).chmod(0o644)
-    own = {
-        "config_file": f"{folder}/postgresql.conf",
-        "hba_file": f"{folder}/hba",
-        "ident_file": f"{folder}/ident",
-        "unix_socket_directories": f"{folder}/socket",
-        "max_parallel_workers_per_gather": str(workers),
-    }
-    settings = {**SETTINGS, **own, **{name: str(value) for name, value in needed(scratch, least).items()}}
-    argv = [f"{place.bin_dir}/postgres", "-D", str(scratch.data)]
-    argv += [word for name, value in settings.items() for word in ("-c", f"{name}={value}")]
+    own = {"max_parallel_workers_per_gather": workers, **needed(scratch, least)}
+    argv = [f"{place.bin_dir}/postgres", *arguments(scratch, own)]
     log = str(folder / "server.log")
     with command.beside(argv, output=log, user=place.user, env=scratch.env) as process:
         yield Server(scratch, process)
+
+
+def arguments(scratch: Scratch, changed: t.Mapping[str, object]) -> list[str]:
+    """Return the server's arguments. ``changed``: settings that have priority over :data:`SETTINGS`."""
+    files = {
+        "config_file": f"{scratch.folder}/postgresql.conf",
+        "hba_file": f"{scratch.folder}/hba",
+        "ident_file": f"{scratch.folder}/ident",
+        "unix_socket_directories": f"{scratch.folder}/socket",
+    }
+    settings = {**SETTINGS, **files, **changed}
+    return ["-D", str(scratch.data), *(word for name, value in settings.items() for word in ("-c", f"{name}={value}"))]
 
 
 def needed(scratch: Scratch, least: t.Mapping[str, int]) -> dict[str, int]:

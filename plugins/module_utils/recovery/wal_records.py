@@ -33,6 +33,12 @@ CHANGES = {
 Relation = tuple[int, int]
 
 
+def ended(record: re.Match[str]) -> list[int]:
+    """The transaction that a commit or abort record ends, and then its subtransactions."""
+    prepared, below = PREPARED.match(record["rest"]), SUBTRANSACTIONS.search(record["rest"])
+    return [int(prepared[1] if prepared else record["xid"]), *map(int, below[1].split() if below else [])]
+
+
 @dataclass
 class Written:
     """The committed transactions of a range of WAL, and their changes.
@@ -72,12 +78,8 @@ class Written:
 
     def _commit(self, record: re.Match[str]) -> None:
         when = COMMIT_TIME.search(record["rest"])
-        own = int(record["xid"])
-        if prepared := PREPARED.match(record["rest"]):
-            own = int(prepared[1])
-        below = SUBTRANSACTIONS.search(record["rest"])
         self.transactions += 1
-        for xid in [own, *map(int, below[1].split() if below else [])]:
+        for xid in ended(record):
             self.committed[xid] = when[0] if when else ""
 
     def _change(self, record: re.Match[str]) -> None:

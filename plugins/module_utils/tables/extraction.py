@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Restore a temporary copy of the cluster, and store the rows of some tables in the repository for the primary.
 
-    tables/<stanza>/<token>.gz      one table, encrypted with a passphrase that only this run knows
+    tables/<stanza>/<run>/<token>.gz    one table, encrypted with a passphrase that only this run knows
 
 Repository host and members already exchange WAL this way, so the rows need no new connection. The load empties the
 files. The next run or a timer removes them, also if this run is killed.
@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-import json
 import re
 import shlex
 import shutil
@@ -36,7 +35,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts, window_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import abandoned, facts, rules, sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    abandoned,
+    facts,
+    large_objects,
+    points,
+    rules,
+    sql,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
 
 FOLDER = "tables"
@@ -73,7 +79,11 @@ class Order:
 
 def path(stanza: str, passphrase: str, table: Table) -> str:
     """The file with the table's rows in the repository. Its name does not reveal the passphrase."""
-    return f"{FOLDER}/{stanza}/{hashlib.sha256(f'{passphrase} {table}'.encode()).hexdigest()[:16]}.gz"
+    return f"{_folder(stanza, passphrase)}/{hashlib.sha256(f'{passphrase} {table}'.encode()).hexdigest()[:16]}.gz"
+
+
+def _folder(stanza: str, passphrase: str) -> str:
+    return f"{FOLDER}/{stanza}/{hashlib.sha256(passphrase.encode()).hexdigest()[:16]}"
 
 
 def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = False) -> dict[str, t.Any]:
@@ -84,7 +94,7 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
     :raises RefusedError: there is not enough disk space, another copy runs, or a table cannot be restored alone.
     """
     deadline = Deadline(order.timeout)
-    client = Client(run, order.stanza, place.user, options=(f"--config={place.configuration}", "--log-level-file=off"))
+    client = points.client_of(place, order.stanza, run)
     request = _request(order, client, place)
     room = scratch.demand_room(place, request)
     if dry:
@@ -92,32 +102,39 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
     begin = time.monotonic()
     left = client.files(order.through, f"{FOLDER}/{order.stanza}", recurse=False)
     _remove_later(order, client)
-    with (
-        _alone(place),
-        abandoned.watched(lambda: scratch.clean(place.root)),
-        scratch.made(place, order.stanza, order.repo, run=run) as one,
-    ):
-        restored = one.restore(request, timeout=deadline.left())
-        with scratch_server.started(one, {}, workers=0) as server:
-            server.await_answer(timeout=deadline.left())
-            replayed = time.monotonic() - begin - restored
-            Accounts(server.sql, timeout=60, check_mode=False).reader()
-            # A run that just ended here may have stored rows. After the restore, its load has begun to read them.
-            for name in left:
-                client.call(f"--repo={order.through}", "repo-rm", f"{FOLDER}/{order.stanza}/{name}")
-            definitions = {table: _definition(order, table, server) for table in order.tables}
-            for table, definition in definitions.items():
-                _store(order, table, server, definition, replace(client, run=leashed(run)), deadline)
+    with copied(request, place, client, deadline) as (server, seconds):
+        # A run that just ended here may have stored rows. After the restore, its load has begun to read them.
+        for name in left:
+            client.call(f"--repo={order.through}", "--recurse", "repo-rm", f"{FOLDER}/{order.stanza}/{name}")
+        definitions = {table: _definition(order, table, server) for table in _tables(order, server)}
+        storing = replace(client, run=leashed(run))
+        for table, definition in definitions.items():
+            _store(order, table, server, definition, storing, deadline)
+            definition["large_objects"] = _store_objects(order, table, server, definition, storing, deadline)
     return {
         "label": request.backup.label,
         "room": room,
         "definitions": {str(table): definition for table, definition in definitions.items()},
-        "seconds": {
-            "restore": round(restored, 1),
-            "replay": round(replayed, 1),
-            "total": round(time.monotonic() - begin, 1),
-        },
+        "seconds": {**seconds, "total": round(time.monotonic() - begin, 1)},
     }
+
+
+@contextlib.contextmanager
+def copied(
+    request: scratch.Request, place: scratch.Place, client: Client, deadline: Deadline
+) -> t.Iterator[tuple[scratch_server.Server, dict[str, float]]]:
+    """Run a temporary copy during the block. Yields its server, and the seconds for ``restore`` and ``replay``."""
+    with (
+        _alone(place),
+        abandoned.watched(lambda: scratch.clean(place.root)),
+        scratch.made(place, client.stanza, request.backup.repo, run=client.run) as one,
+    ):
+        restored = one.restore(request, timeout=deadline.left())
+        begin = time.monotonic()
+        with scratch_server.started(one, {}, workers=0) as server:
+            server.await_answer(timeout=deadline.left())
+            Accounts(server.sql, timeout=60, check_mode=False).reader()
+            yield server, {"restore": round(restored, 1), "replay": round(time.monotonic() - begin, 1)}
 
 
 @contextlib.contextmanager
@@ -142,29 +159,18 @@ def _request(order: Order, client: Client, place: scratch.Place) -> scratch.Requ
 
     :raises InputError: a table did not exist at that time, as far as this is known now.
     """
-    stanza = client.info(order.repo)
-    held = archive_facts.holdings(client, stanza, order.repo, None, order.timeline)
+    point = points.Point(order.time, order.repo, order.set, order.timeline)
+    request, name = points.request(point, client, order.database)
     moment = window_rules.parse_time(order.time)
-    backup = next((one for one in stanza.backups_of(order.repo) if one.label == order.set), None)
-    if backup is None:
-        raise InputError(f"repository {order.repo} has no such backup", given=order.set)
-    arrived = held.chain.timelines[order.timeline].arrived
-    segment = min((number for number, when in arrived.items() if when >= moment), default=max(arrived, default=0))
-    if not order.existed:
-        name = held.chain.name(order.timeline, segment) if segment in arrived else None
+    named = {table: present for table, present in order.tables.items() if table.name}
+    if named and not order.existed:
         dump = _dump(order, client, place, name)
         listings = _listings(order, client, place, moment)
-        for table, present in order.tables.items():
+        for table, present in named.items():
             created_by = present["created_by"]
             later = created_by is not None and rules.created_later(dump, created_by, moment)
             rules.demand_existed(table, order.time, present, listings, later)
-    return scratch.Request(
-        backup,
-        max(backup.stop_lsn, (segment + 1) * held.chain.segment_size),
-        order.timeline,
-        time=window_rules.target_time(moment),
-        databases=_databases(order, client),
-    )
+    return request
 
 
 def _dump(order: Order, client: Client, place: scratch.Place, name: str | None) -> str:
@@ -193,22 +199,22 @@ def _listings(order: Order, client: Client, place: scratch.Place, moment: float)
         return []
 
 
-def _databases(order: Order, client: Client) -> tuple[str, ...]:
-    """The only database to restore. Empty, for all, if it is newer than the backup: then WAL creates it."""
-    told = json.loads(client.call(f"--repo={order.repo}", f"--set={order.set}", "info", "--output=json").stdout)
-    [backup] = [one for stanza in told for one in stanza["backup"] if one["label"] == order.set]
-    known = [one["name"] for one in backup.get("database-ref") or []]
-    return (order.database,) if order.database in known else ()
-
-
 # In the copy ---------------------------------------------------------------------------------------------------------
+
+
+def _tables(order: Order, server: scratch_server.Server) -> list[Table]:
+    """The tables to restore, with those that a ``*`` stood for at that time."""
+    databases = facts.databases(server.sql)
+    if order.database not in databases:
+        raise InputError(f"database {order.database} did not exist at {order.time}", possible=", ".join(databases))
+    found = facts.expanded(server.sql, order.tables)
+    if not found:
+        raise InputError(f"{', '.join(map(str, order.tables))} had no tables at {order.time}")
+    return found
 
 
 def _definition(order: Order, table: Table, server: scratch_server.Server) -> dict[str, t.Any]:
     """The table as it was. Nothing of the cluster has changed if it is refused here."""
-    databases = facts.databases(server.sql)
-    if table.database not in databases:
-        raise InputError(f"database {table.database} did not exist at {order.time}", possible=", ".join(databases))
     found = facts.read(server.sql, table.database, table.schema, table.name)
     if found is None:
         known = facts.tables(server.sql, table.database)
@@ -231,10 +237,40 @@ def _store(
 ) -> None:
     """Stream the table's rows into the repository."""
     _demand_room(order, table, server.scratch.place, definition["bytes"])
+    _stream(order, table, server, [f"--command={one}" for one in sql.rows_out(definition)], client, deadline)
+
+
+def _store_objects(
+    order: Order,
+    table: Table,
+    server: scratch_server.Server,
+    definition: rules.Definition,
+    client: Client,
+    deadline: Deadline,
+) -> dict[str, int]:
+    """Stream the table's large objects into the repository. Returns how many are ``stored``, and their ``bytes``."""
+    found = large_objects.referred(server.sql, table.database, definition, deadline.left())
+    if oids := found.pop("oids"):
+        _demand_room(order, table, server.scratch.place, found["bytes"])
+        # The list may be too long for a command line.
+        script = server.scratch.folder / "large_objects.sql"
+        script.write_text(large_objects.PAGES.format(oids=oids), encoding="utf-8")
+        _stream(order, large_objects.table_of(table), server, [f"--file={script}"], client, deadline)
+    return {"stored": len(oids), **found}
+
+
+def _stream(
+    order: Order,
+    table: Table,
+    server: scratch_server.Server,
+    options: t.Sequence[str],
+    client: Client,
+    deadline: Deadline,
+) -> None:
+    """Store what psql prints with these options as the table's file."""
     file = path(order.stanza, order.passphrase, table)
     quiet = ("--log-level-console=off", "--log-level-stderr=warn", f"--repo={order.through}")
-    psql = [*server.sql.reader().psql(table.database), "-v", "ON_ERROR_STOP=1"]
-    psql += [word for statement in sql.rows_out(definition) for word in ("-c", statement)]
+    psql = [*server.sql.reader().psql(table.database), "-v", "ON_ERROR_STOP=1", *options]
     steps = (psql, ["gzip", "--fast"], client.argv(*quiet, "repo-put", file))
     script = " | ".join(map(shlex.join, steps))
     try:
@@ -257,16 +293,14 @@ def empty(client: Client, repo: int, file: str) -> None:
 
 
 def _remove_later(order: Order, client: Client) -> None:
-    """Set timers that remove the rows, in case this run is killed. Needs root."""
-    for table in order.tables:
-        file = path(order.stanza, order.passphrase, table)
-        argv = client.argv(f"--repo={order.through}", "repo-rm", file)
-        with contextlib.suppress(CommandError):
-            client.run(
-                ["systemd-run", "--quiet", f"--on-active={KEPT_SECONDS}", f"--uid={client.user}", "--", *argv],
-                timeout=10,
-                check=False,
-            )
+    """Set a timer that removes the rows, in case this run is killed. Needs root."""
+    argv = client.argv(f"--repo={order.through}", "--recurse", "repo-rm", _folder(order.stanza, order.passphrase))
+    with contextlib.suppress(CommandError):
+        client.run(
+            ["systemd-run", "--quiet", f"--on-active={KEPT_SECONDS}", f"--uid={client.user}", "--", *argv],
+            timeout=10,
+            check=False,
+        )
 
 
 def _demand_room(order: Order, table: Table, place: scratch.Place, size: int) -> None:

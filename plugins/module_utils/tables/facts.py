@@ -14,7 +14,8 @@ import typing as t
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.sql import others
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.sql import REPLACED, RESTORED, others
 
 #: A table as :func:`read` returns it.
 Definition = dict[str, t.Any]
@@ -26,6 +27,23 @@ TABLES = """SELECT coalesce(json_agg(format('%s.%s', nspname, relname)), '[]')
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
  WHERE relkind IN ('r', 'p') AND nspname <> 'information_schema' AND nspname !~ '^pg_';
 """
+#: The tables that a ``*`` stands for. Partitions come with their table, and extensions create their own tables.
+ALL = f"""SELECT coalesce(json_agg(json_build_array(nspname, relname) ORDER BY c.oid), '[]')
+  FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+ WHERE {{schema}} IN ('', nspname) AND nspname <> 'information_schema' AND nspname !~ '^pg_'
+   AND (relkind = 'r' OR relkind = 'p' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid))
+   AND relpersistence = 'p' AND relnatts > 0 AND NOT relispartition AND relname !~ '({RESTORED}|{REPLACED})$'
+   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e');
+"""
+NUMBERS = """SELECT json_build_object(
+  'database', (SELECT oid::bigint FROM pg_database WHERE datname = current_database()),
+  'oids', coalesce(json_agg(part::bigint), '[]'),
+  'files', array_remove(coalesce(array_agg(pg_relation_filenode(part)::bigint), ARRAY[]::bigint[]), NULL))
+  FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace,
+       LATERAL (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid)) AS parts (part)
+ WHERE (nspname, relname) IN (SELECT name ->> 0, name ->> 1 FROM json_array_elements({names}) AS name);
+"""
+SCHEMAS = "SELECT json_agg(nspname) FROM pg_namespace;"
 #: What a role may do in a schema. Null if the role or the schema is missing.
 #: ``superuser``: also a role that can become one.
 #: ``resident``: whether the role owns a table in the schema.
@@ -51,10 +69,12 @@ OWNER = f"""SELECT json_build_object(
 
 #: ``required``: without the constraints that PostgreSQL 18 and newer have for this.
 #: ``settings``: how its values are stored and analyzed, as ``ALTER COLUMN`` needs it.
+#: ``object``: whether its values may refer to large objects.
 _COLUMNS = """
 SELECT json_agg(json_build_object('name', attname, 'type', format_type(atttypid, atttypmod),
          'required', attnotnull AND NOT EXISTS (
             SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'n' AND conkey = ARRAY[attnum]),
+         'object', 'oid'::regtype IN (atttypid, typbasetype),
          'identity', attidentity, 'generated', attgenerated, 'default', pg_get_expr(adbin, adrelid),
          'settings', array_remove(ARRAY[
             'SET STORAGE ' || CASE nullif(attstorage, typstorage)
@@ -73,6 +93,7 @@ SELECT json_agg(json_build_object('name', attname, 'type', format_type(atttypid,
 _CONSTRAINTS = """
 SELECT coalesce(json_agg(json_build_object('name', conname, 'type', contype, 'definition', pg_get_constraintdef(k.oid),
          'options', (SELECT reloptions FROM pg_class i WHERE i.oid = conindid AND contype IN ('p', 'u', 'x')),
+         'inherited', conparentid <> 0,
          'self', confrelid = conrelid, 'references', quote_ident(fn.nspname) || '.' || quote_ident(f.relname),
          'pairs', (SELECT json_agg(json_build_array(a.attname, b.attname, format('OPERATOR(%I.%s)', nspname, oprname))
                                    ORDER BY place)
@@ -104,10 +125,24 @@ SELECT coalesce(json_agg(json_build_object('schema', nspname, 'name', stxname,
                       - length(format(' FROM %I.%I', n.nspname, c.relname)))) ORDER BY stxname), '[]')
   FROM pg_statistic_ext s JOIN pg_namespace ON pg_namespace.oid = stxnamespace WHERE stxrelid = c.oid"""
 #: All partitions, also those of partitions. ``by``: how a partition is partitioned itself.
+#: ``indexes``: their names, by the table's index. ``plain``: it has nothing of its own, and nothing else uses it.
 _PARTITIONS = """
 SELECT coalesce(json_agg(json_build_object('schema', own.nspname, 'name', p.relname,
          'text', format('%I.%I', own.nspname, p.relname), 'kind', p.relkind, 'persistence', p.relpersistence,
          'parent', json_build_array(above.nspname, parent.relname), 'bound', pg_get_expr(p.relpartbound, p.oid),
+         'indexes', (SELECT coalesce(json_object_agg(top.relname, i.relname), json_build_object())
+                       FROM pg_index x JOIN pg_class i ON i.oid = x.indexrelid, pg_partition_ancestors(i.oid) AS up
+                       JOIN pg_index y ON y.indexrelid = up.relid JOIN pg_class top ON top.oid = up.relid
+                      WHERE x.indrelid = p.oid AND y.indrelid = c.oid),
+         'plain', p.relowner = c.relowner AND p.reloptions IS NULL AND p.relreplident = 'd' AND NOT p.relrowsecurity
+            AND NOT EXISTS (SELECT FROM aclexplode(p.relacl) WHERE grantee <> p.relowner)
+            AND NOT EXISTS (SELECT FROM pg_depend d
+               WHERE refclassid = 'pg_class'::regclass AND refobjid = p.oid AND deptype IN ('a', 'n')
+                 AND classid <> 'pg_attrdef'::regclass AND (classid, objid) NOT IN (
+                   SELECT tableoid, oid FROM pg_class WHERE oid = objid AND relispartition
+                   UNION ALL SELECT tableoid, oid FROM pg_trigger
+                              WHERE oid = objid AND (tgisinternal OR tgparentid <> 0)
+                   UNION ALL SELECT tableoid, oid FROM pg_constraint WHERE oid = objid AND coninhcount > 0)),
          'by', pg_get_partkeydef(p.oid)) ORDER BY level, p.relname), '[]')
   FROM pg_partition_tree(c.oid)
   JOIN pg_class p ON p.oid = relid JOIN pg_namespace own ON own.oid = p.relnamespace
@@ -165,7 +200,8 @@ SELECT coalesce(json_agg(json_build_array(needs, sql) ORDER BY place, sql), '[]'
           EXCEPT SELECT privilege_type FROM aclexplode(c.relacl) WHERE grantee = c.relowner) AS revoked
    WHERE c.relacl IS NOT NULL
   UNION ALL
-  SELECT 2, NULL, pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal
+  SELECT 2, NULL, pg_get_triggerdef(oid)
+    FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal AND tgparentid = 0
   UNION ALL
   SELECT 3, NULL, format('ALTER TABLE %I.%I %s TRIGGER %I', n.nspname, c.relname,
                    CASE tgenabled WHEN 'D' THEN 'DISABLE' WHEN 'R' THEN 'ENABLE REPLICA' ELSE 'ENABLE ALWAYS' END,
@@ -244,8 +280,17 @@ SELECT coalesce(json_agg(DISTINCT told), '[]') FROM (
    WHERE classid = 'pg_class'::regclass AND objid = c.oid AND refclassid = 'pg_extension'::regclass
   UNION ALL SELECT format('publication %s', pubname)
     FROM pg_publication_tables WHERE schemaname = n.nspname AND tablename = c.relname
-  UNION ALL SELECT format('table %s', CASE inhparent WHEN c.oid THEN inhrelid ELSE inhparent END::regclass)
-    FROM pg_inherits WHERE inhrelid = c.oid OR inhparent = c.oid AND c.relkind <> 'p') AS objects"""
+  UNION ALL SELECT pg_describe_object(used.classid, used.objid, 0)
+    FROM pg_depend own JOIN pg_sequence ON own.classid = 'pg_class'::regclass AND seqrelid = own.objid
+    JOIN pg_depend used ON used.refclassid = own.classid AND used.refobjid = seqrelid
+    JOIN pg_attrdef d ON used.classid = d.tableoid AND used.objid = d.oid
+   WHERE own.refclassid = 'pg_class'::regclass AND own.refobjid = c.oid AND adrelid <> c.oid
+     AND adrelid NOT IN (SELECT relid FROM pg_partition_tree(c.oid))) AS objects"""
+#: The table's parents, and the tables that inherit from it. ``bound``: the rows that it holds as a partition.
+_FAMILY = """
+SELECT coalesce(json_agg(json_build_object('parent', inhparent::regclass, 'child', inhrelid::regclass,
+         'bound', pg_get_expr(c.relpartbound, c.oid)) ORDER BY inhrelid, inhseqno), '[]')
+  FROM pg_inherits WHERE inhrelid = c.oid OR inhparent = c.oid AND c.relkind <> 'p'"""
 DEFINITION = f"""
 SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format('%I.%I', n.nspname, c.relname),
   'kind', c.relkind, 'persistence', c.relpersistence, 'comment', obj_description(c.oid, 'pg_class'),
@@ -267,6 +312,7 @@ SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format(
   'statistics', ({_STATISTICS}),
   'code', ({_CODE}),
   'attached', ({_ATTACHED}),
+  'family', ({_FAMILY}),
   'moved', ({_MOVED}),
   'referenced_by', ({_REFERENCED_BY}),
   'dependents', ({_DEPENDENTS}))
@@ -283,7 +329,31 @@ def databases(server: LocalServer) -> list[str]:
 
 def tables(server: LocalServer, database: str) -> list[str]:
     """All tables of a database, as ``schema.table`` without quotes."""
-    found: list[str] = _ask(server, database, TABLES)
+    found: list[str] = ask(server, database, TABLES)
+    return found
+
+
+def schemas(server: LocalServer, database: str) -> list[str]:
+    found: list[str] = ask(server, database, SCHEMAS)
+    return found
+
+
+def expanded(server: LocalServer, asked: t.Iterable[Table]) -> list[Table]:
+    """The tables, with each ``*`` replaced by the tables that it stands for on this server."""
+    found = []
+    for one in asked:
+        if one.name:
+            found.append(one)
+        else:
+            names = ask(server, one.database, ALL.format(schema=literal(one.schema)))
+            found += [Table(one.database, *name) for name in names]
+    return list(dict.fromkeys(found))
+
+
+def numbers(server: LocalServer, asked: t.Sequence[Table]) -> dict[str, t.Any]:
+    """The numbers by which WAL names the tables and their partitions: ``database``, ``oids`` and ``files``."""
+    names = json.dumps([(one.schema, one.name) for one in expanded(server, asked)], ensure_ascii=False)
+    found: dict[str, t.Any] = ask(server, asked[0].database, NUMBERS.format(names=literal(names)))
     return found
 
 
@@ -292,18 +362,19 @@ def read(server: LocalServer, database: str, schema: str, name: str) -> Definiti
 
     :raises UnknownError: the database cannot be read.
     """
-    found: Definition | None = _ask(server, database, DEFINITION.format(schema=literal(schema), name=literal(name)))
+    found: Definition | None = ask(server, database, DEFINITION.format(schema=literal(schema), name=literal(name)))
     return found
 
 
 def owner(server: LocalServer, database: str, schema: str, name: str) -> dict[str, t.Any] | None:
     """What the role ``name`` may do in the schema; None if one of them is missing."""
-    found: dict[str, t.Any] | None = _ask(server, database, OWNER.format(owner=literal(name), schema=literal(schema)))
+    found: dict[str, t.Any] | None = ask(server, database, OWNER.format(owner=literal(name), schema=literal(schema)))
     return found
 
 
-def _ask(server: LocalServer, database: str, query: str) -> t.Any:
-    done = server.reader().script(database, query, timeout=SECONDS)
+def ask(server: LocalServer, database: str, query: str, timeout: float = SECONDS) -> t.Any:
+    """The answer of a query that returns JSON."""
+    done = server.reader().script(database, query, timeout=timeout)
     if done.rc != 0 or done.stderr.strip():
         raise UnknownError(
             f"database {database} cannot be read: {done.stderr.strip()[-500:]}",

@@ -38,7 +38,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import target_time
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import abandoned, extraction, facts, rules, sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    abandoned,
+    extraction,
+    facts,
+    large_objects,
+    rules,
+    sql,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
 
 #: The temporary role. Its password is valid only long enough to log in.
@@ -86,6 +93,19 @@ class Order:
     linked: bool = False
     timeout: float = 86400.0
 
+    @property
+    def objects(self) -> t.Mapping[str, int]:
+        """The table's large objects: how many are ``stored``, their ``bytes``, and how many ``others`` own."""
+        return self.definition.get("large_objects") or {"stored": 0, "bytes": 0, "others": 0}
+
+    @property
+    def pages(self) -> Order | None:
+        """The table with the pages of the large objects, if there are any."""
+        if not self.objects["stored"]:
+            return None
+        definition = large_objects.definition(self.table, self.definition)
+        return replace(self, table=large_objects.table_of(self.table), definition=definition)
+
 
 def planned(server: LocalServer, tables: t.Sequence[Table], moment: float, owner: str | None) -> dict[str, t.Any]:
     """Check the request on the primary, before anything is restored. Returns what is known of the present tables.
@@ -104,11 +124,20 @@ def planned(server: LocalServer, tables: t.Sequence[Table], moment: float, owner
     databases, database = facts.databases(server), tables[0].database
     if database not in databases:
         raise InputError("the cluster has no such database", given=database, possible=", ".join(databases))
+    if missing := {table.schema for table in tables} - {"", *facts.schemas(server, database)}:
+        raise InputError(
+            f"database {database} has no such schema",
+            given=", ".join(sorted(missing)),
+            next_step="correct the name. If the schema was dropped, create it again, or use the playbook restore_copy",
+        )
     # The next step removes rows that no other run needs.
     with operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS):
         known = facts.tables(server, database)
-        found = {str(table): _present(server, table, owner, known) for table in tables}
-    return {"database": database, "archived": archived, "tables": found}
+        found = {str(table): _present(server, table, owner, known) for table in facts.expanded(server, tables)}
+    # Only the temporary copy knows which tables a * stood for.
+    unknown = {"exists": False, "created_by": None, "similar": ()}
+    asked = {str(table): found.get(str(table), unknown) for table in tables}
+    return {"database": database, "archived": archived, "tables": asked, "numbers": facts.numbers(server, tables)}
 
 
 def _present(server: LocalServer, table: Table, owner: str | None, known: t.Sequence[str]) -> dict[str, t.Any]:
@@ -119,6 +148,8 @@ def _present(server: LocalServer, table: Table, owner: str | None, known: t.Sequ
         role = owner or present["owner"]
         rights = facts.owner(server, table.database, table.schema, role)
         rules.demand_safe_owner(table, role, rights, present["code"])
+    if present is None or any(column["object"] for column in present["columns"]):
+        _demand_free_names(server, large_objects.table_of(table), None)
     _demand_free_names(server, table, present)
     return {
         "exists": present is not None,
@@ -168,7 +199,8 @@ def load(
             return {str(order.table): _load(order, member, client, run=run, dry=dry) for order in orders}
     finally:
         for order in orders if not dry else []:
-            extraction.empty(client, order.through, _file(order, client))
+            for one in filter(None, (order, order.pages)):
+                extraction.empty(client, one.through, _file(one, client))
 
 
 def _file(order: Order, client: Client) -> str:
@@ -182,28 +214,42 @@ def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: R
     rights = facts.owner(server, table.database, table.schema, owner)
     known = order.owner is not None or present is not None
     rules.demand_safe_owner(table, owner, rights, old["code"], known=known)
-    left = _demand_free_names(server, table, old)
+    wanted = [(one, _demand_free_names(server, one.table, one.definition)) for one in (order.pages, order) if one]
     published = rights is not None and rights["published"]
     # The table and its WAL. PostgreSQL copies a published table once more.
-    _demand_room(member, (3 if published else 2) * old["bytes"])
+    _demand_room(member, (3 if published else 2) * (old["bytes"] + order.objects["bytes"]))
     if dry:
         return {}
     trusted = rights is not None and not rights["superuser"]
     # Functions of the table look up names as the application does, but not where others could hide a function.
     safe = rights["schemas"] if rights is not None and trusted else []
     schemas = [one for one in dict.fromkeys([owner, table.schema, "public"]) if one in safe]
-    begun = sql.begun(old, owner, schemas=schemas, published=published, replaces=left is not None)
-    ended = sql.ended(old, published=published, linked=order.linked)
+    for one, left in wanted:
+        begun = sql.begun(one.definition, owner, schemas=schemas, published=published, replaces=left is not None)
+        ended = sql.ended(one.definition, published=published, linked=order.linked)
+        restored, complaints = _created(one, server, owner, client, f"{begun}\0{ended}\0", left)
+    # Clients may have changed the present table during the load.
+    present = facts.read(server, table.database, table.schema, table.name)
+    failed = sql.failed(old, complaints, linked=order.linked)
+    if others := order.objects["others"]:
+        failed["large objects"] = (
+            f"{others} of them did not belong to {old['owner']}. The playbook restore_copy has them"
+        )
+    return {"missing_parts": failed, **_answer(order, server, owner, restored, present, trusted=trusted)}
+
+
+def _created(
+    order: Order, server: LocalServer, owner: str, client: Client, script: str, left: Definition | None
+) -> tuple[Definition, str]:
+    """Run the load. Returns the new table, and psql's complaints. ``left``: the table of an unfinished run."""
+    table = order.table
     with _login(server, owner) as login:
-        done = login.pipe(order, client, f"{begun}\0{ended}\0")
+        done = login.pipe(order, client, script)
     restored = facts.read(server, table.database, table.schema, sql.beside(table.name))
     # After a failed load, the table of the unfinished run is still there, with the rows of another time.
     if restored is None or (left is not None and restored["created_by"] == left["created_by"]):
         raise UnknownError(f"the rows of {table} could not be loaded: {done.stderr.strip()[-500:]}")
-    # Clients may have changed the present table during the load.
-    present = facts.read(server, table.database, table.schema, table.name)
-    failed = sql.failed(old, done.stderr, linked=order.linked)
-    return {"missing_parts": failed, **_answer(order, server, owner, restored, present, trusted=trusted)}
+    return restored, done.stderr
 
 
 def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> bool:
@@ -218,6 +264,9 @@ def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> 
         return False
     if dry:
         return True
+    pages = large_objects.table_of(table)
+    if facts.read(server, pages.database, pages.schema, sql.beside(pages.name)) is not None:
+        keep(server, pages, time)
     comment = f"{table.schema}.{table.name} as it was at {time}, restored by fraiseql.resilience"
     with (
         operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS),
@@ -323,16 +372,21 @@ def _answer(
             guard = sql.guarded(own, [one["references"]], trusted=trusted)
             found, reason = _counted(order, server, owner, guard + sql.broken(restored, one))
             broken[one["name"]] = found or {"rows": None, "reason": reason}
-    blocked = [] if present is None else list(present["dependents"])
-    blocked += [f"the partitions of {present['text']}"] if present is not None and present["partitions"] else []
+    blocked = sql.blocking(order.definition, present)
+    merge = {} if present is None else sql.merged(restored, present)
+    pages = sql.restored_path(order.pages.definition) if order.pages else None
+    written = [large_objects.WRITTEN.format(pages=pages)] if pages else []
+    if pages:
+        merge["bring large objects back"] = "\n".join(["BEGIN;", *written, "COMMIT;"])
     return {
         "restored": restored["text"],
         "comparison": comparison,
         "not_compared": why,
         "broken_references": broken,
         "blocks_swap": blocked,
-        "merge": {} if present is None else sql.merged(restored, present),
-        "swap": None if blocked else sql.swapped(order.definition, restored, present),
+        "large_objects": pages,
+        "merge": merge,
+        "swap": None if blocked else sql.swapped(order.definition, restored, present, written),
         "not_kept": [] if blocked else sql.not_kept(order.definition, restored, present),
     }
 

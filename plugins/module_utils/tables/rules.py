@@ -11,6 +11,7 @@ import typing as t
 from dataclasses import dataclass
 from datetime import datetime
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.wal_records import COMMIT_TIME, RECORD
 
@@ -39,28 +40,32 @@ KINDS = {
 
 @dataclass(frozen=True)
 class Table:
-    """The table to restore. The names are as PostgreSQL stores them, without quotes."""
+    """The table to restore. The names are as PostgreSQL stores them, without quotes. An empty name means all."""
 
     database: str
     schema: str
     name: str
 
     def __str__(self) -> str:
-        return f"{self.database}.{self.schema}.{self.name}"
+        """The name as :meth:`parse` reads it."""
+        return ".".join(
+            identifier(part) if re.search(r'[".*]|^\s|\s$', part) else part or "*"
+            for part in (self.database, self.schema, self.name)
+        )
 
     @classmethod
     def parse(cls, text: str) -> Table:
-        """Parse ``database.schema.table``. Upper-case letters stay as they are.
+        """Parse ``database.schema.table``, ``database.schema.*`` or ``database.*.*``. Letters keep their case.
 
         :raises InputError: a part is missing.
         """
         parts, at = [], 0
         while found := PART.match(text, at):
-            parts.append(found[1].replace('""', '"') if found[1] else found[2])
+            parts.append(found[1].replace('""', '"') if found[1] else "" if found[2] == "*" else found[2])
             at = found.end() + 1
             if text[found.end() : at] != ".":
                 break
-        if len(parts) != 3 or at <= len(text):
+        if len(parts) != 3 or at <= len(text) or not parts[0] or (parts[2] and not parts[1]):
             raise InputError("the table needs its database and schema", given=text or "nothing", possible=EXAMPLE)
         return cls(*parts)
 
@@ -248,6 +253,8 @@ def _choice(found: t.Mapping[str, t.Any]) -> str:
             found["blocks_swap"]
         )
     chosen["remove the restored table when you no longer need it"] = f"{READ_AS_WRITTEN}DROP TABLE {found['restored']};"
+    if pages := found.get("large_objects"):
+        chosen["remove the restored pages of its large objects"] = f"{READ_AS_WRITTEN}DROP TABLE {pages};"
     parts = (f"-- {purpose[0].upper()}{purpose[1:]}\n{sql}\n" for purpose, sql in chosen.items())
     return f"\n-- {' '.join(found['restored'].splitlines())}\n{''.join(parts)}"
 

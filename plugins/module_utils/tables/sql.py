@@ -431,19 +431,29 @@ def merged(restored: Definition, present: Definition) -> dict[str, str]:
 NAMED = {"indexes": "INDEX", "sequences": "SEQUENCE", "statistics": "STATISTICS"}
 
 
-def swapped(old: Definition, restored: Definition, present: Definition | None) -> str:
+def blocking(old: Definition, present: Definition | None) -> list[str]:
+    """What would stay with the present table after a swap, or would be lost."""
+    if present is None:
+        return []
+    then = {(one["text"], one["bound"]) for one in old["partitions"]}
+    lost = [one for one in present["partitions"] if not one["plain"] or (one["text"], one["bound"]) not in then]
+    return [*present["dependents"], *(f"partition {one['text']}" for one in lost)]
+
+
+def swapped(old: Definition, restored: Definition, present: Definition | None, more: t.Sequence[str] = ()) -> str:
     """SQL for the user that gives the restored table the place of the present one, with all names and properties.
 
     :param old: the table as it was at the target.
+    :param more: SQL for the same transaction.
     """
-    lines = ["BEGIN;", "SET LOCAL lock_timeout = '5s';", *(_put_aside(present) if present is not None else [])]
+    lines = ["BEGIN;", "SET LOCAL lock_timeout = '5s';", *more, *(_put_aside(present) if present is not None else [])]
     lines.append(f"ALTER TABLE {restored['text']} RENAME TO {quoted(old['name'])};")
-    lines += [_renamed("TABLE", one["schema"], beside(one["name"]), one["name"]) for one in old["partitions"]]
+    lines += _partitions_named(old, restored)
     there = _names(restored)
     for one in old["constraints"]:
         if beside(one["name"]) in there:
             changed = f"RENAME CONSTRAINT {quoted(beside(one['name']))} TO {quoted(one['name'])}"
-        elif one["type"] == "f":
+        elif one["type"] == "f" and not one["inherited"]:
             changed = f"ADD CONSTRAINT {quoted(one['name'])} {_unchecked(old, one['definition'])}"
         else:
             continue
@@ -454,6 +464,7 @@ def swapped(old: Definition, restored: Definition, present: Definition | None) -
     around = present or old
     if restored["owner"] != around["owner"]:
         lines += [f"ALTER TABLE {one['text']} OWNER TO {quoted(around['owner'])};" for one in [old, *old["partitions"]]]
+    lines += [_joined(one) for one in around["family"]]
     lines.append(f"COMMENT ON TABLE {old['text']} IS NULL;")
     lines += [f"{statement};" for statement in _kept(old, restored, present)]
     before = {one["column"]: one for one in around["sequences"]}
@@ -468,8 +479,34 @@ def swapped(old: Definition, restored: Definition, present: Definition | None) -
     return "\n".join([*lines, "COMMIT;"])
 
 
+def _partitions_named(old: Definition, restored: Definition) -> t.Iterator[str]:
+    """SQL that gives the restored partitions and their indexes their old names."""
+    made = {(one["schema"], one["name"]): one["indexes"] for one in restored["partitions"]}
+    for one in old["partitions"]:
+        yield _renamed("TABLE", one["schema"], beside(one["name"]), one["name"])
+        indexes = made.get((one["schema"], beside(one["name"])), {})
+        for top, name in one["indexes"].items():
+            if beside(top) in indexes:
+                yield _renamed("INDEX", one["schema"], indexes[beside(top)], name)
+
+
+def _joined(link: t.Mapping[str, t.Any]) -> str:
+    """SQL that makes a table a partition or a child again. The other table may have been dropped, too."""
+    if link["bound"] is not None:
+        return f"ALTER TABLE IF EXISTS {link['parent']} ATTACH PARTITION {link['child']} {link['bound']};"
+    return f"ALTER TABLE IF EXISTS {link['child']} INHERIT {link['parent']};"
+
+
 def _put_aside(present: Definition) -> t.Iterator[str]:
     """SQL that gives the present table and its parts other names. Constraints without an index may keep theirs."""
+    for link in present["family"]:
+        if link["bound"] is not None:
+            yield f"ALTER TABLE {link['parent']} DETACH PARTITION {link['child']};"
+        else:
+            yield f"ALTER TABLE {link['child']} NO INHERIT {link['parent']};"
+    for one in present["partitions"]:
+        yield _renamed("TABLE", one["schema"], one["name"], beside(one["name"], REPLACED))
+        yield from (_renamed("INDEX", one["schema"], name, beside(name, REPLACED)) for name in one["indexes"].values())
     yield f"ALTER TABLE {present['text']} RENAME TO {quoted(beside(present['name'], REPLACED))};"
     keys = [one for one in present["constraints"] if one["type"] in ("p", "u", "x")]
     for word, own in [("INDEX", keys), *((word, present[kind]) for kind, word in NAMED.items())]:
@@ -492,7 +529,7 @@ def not_kept(old: Definition, restored: Definition, present: Definition | None) 
         if _unchecked(one, one["definition"]) != one["definition"]
     ]
     listed += old["dependents"] if present is None else []
-    listed += ["what only single partitions had, and the names of their indexes"] if old["partitions"] else []
+    listed += [f"what only partition {one['text']} had" for one in old["partitions"] if not one["plain"]]
     return list(dict.fromkeys(listed))
 
 

@@ -94,8 +94,9 @@ def test_a_deleted_row_is_restored_and_the_run_leaves_nothing_behind(cluster: re
     assert planned.returncode == 0, planned.stdout + planned.stderr
     assert "shop.public.invoices can be restored to" in planned.stdout
 
-    done = play(cluster, tmp_path, **given)
+    done = play(cluster, tmp_path, resilience_table="shop.*.*", resilience_restore_before="DELETE")
     assert done.returncode == 0, done.stdout + done.stderr
+    assert "deleted 1 row of shop.*.* just after" in done.stdout
     assert "Rows only in public.invoices_restored: 1. Rows only in the current table: 0." in done.stdout
     assert "ALTER TABLE public.invoices_restored RENAME TO invoices;" in done.stdout
     [script] = tmp_path.glob("evidence/*-restore_table-orders/restore_table.sql")
@@ -110,7 +111,7 @@ def test_a_deleted_row_is_restored_and_the_run_leaves_nothing_behind(cluster: re
 @pytest.mark.parametrize(
     ("given", "reason"),
     [
-        ({}, "resilience_table and resilience_restore_time must both be set"),
+        ({}, "resilience_table must be set, and either"),
         ({"resilience_table": "shop.public.other", "resilience_restore_time": "2001-01-01 00:00:00+00"}, "outside the"),
         (
             {"resilience_table": "shop.public.other", "resilience_restore_time": "2001-01-01 00:00:00"},

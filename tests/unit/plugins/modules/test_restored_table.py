@@ -16,9 +16,10 @@ from pathlib import Path
 
 import pytest
 import real_cluster as real
+from table_site import Site
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import accounts, operation_lock
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import operation_lock
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
@@ -28,14 +29,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules
-from ansible_collections.fraiseql.resilience.plugins.modules import restored_table
 
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.skipif(real.REASON is not None, reason=real.REASON or ""),
 ]
-#: Size of an empty encrypted file.
-EMPTY_BYTES = 32
 #: ``lost`` is dropped after the target. Its name and columns need quotes.
 LOST = 'The "lost".table; \\! :name'
 BEFORE = r"""
@@ -90,6 +88,13 @@ INSERT INTO parent VALUES (1);
 INSERT INTO child VALUES (2);
 CREATE VIEW seen AS SELECT * FROM customer;
 CREATE UNLOGGED TABLE passing (n int);
+CREATE SCHEMA files;
+CREATE TABLE files."*" AS SELECT lo_from_bytea(5001, 'own') AS scan UNION SELECT 5002;
+CREATE TABLE files."a.b" (n int);
+CREATE UNLOGGED TABLE files.cache (n int);
+\connect - clerk
+SELECT lo_from_bytea(5002, 'of another role');
+\connect - app
 CREATE TABLE taken (n int);
 CREATE TABLE taken_restored (n int);
 """
@@ -103,84 +108,21 @@ DELETE FROM customer WHERE id = 7;
 DROP TABLE "The ""lost"".table; \! :name";
 CREATE TABLE younger (n int);
 DROP TABLE log CASCADE;
+DROP TABLE files."*";
+SELECT lo_unlink(5001);
+CREATE TABLE files.younger (n int);
 ALTER TABLE payment ADD note text;
 COMMENT ON COLUMN payment.note IS 'a new column';
 """
 
 
-class Site:
-    """A cluster with a database ``shop``, its state before a mistake (``moment``), and the mistake."""
-
-    def __init__(self, cluster: real.Cluster) -> None:
-        self.cluster, self.root = cluster, cluster.folder / "scratch"
-        cluster.as_owner("mkdir", "-m", "0700", str(self.root))
-        member = {
-            "name": "one", "stanza": real.STANZA, "bin_dir": str(cluster.bin), "data_dir": str(cluster.folder / "data"),
-            "socket_dir": str(cluster.folder), "port": cluster.port, "os_user": "postgres",
-        }  # fmt: skip
-        (cluster.folder / "member.json").write_text(json.dumps(member))
-        (cluster.folder / "repository.json").write_text(json.dumps({"bin_dir": str(cluster.bin), "repos": [1, 2]}))
-        accounts.Accounts(LocalServer.of(member, command.run), timeout=60, check_mode=False).reader()
-        # As role postgresql sets it up: an ordinary role needs a password.
-        logins = "local all resilience_restorer scram-sha-256\nlocal all all trust\n"
-        cluster.write(cluster.folder / "data/pg_hba.conf", logins)
-        cluster.sql("ALTER SYSTEM SET wal_level = logical")
-        cluster.control("data", "restart", f"--log={cluster.folder}/data.log")
-        cluster.sql("CREATE ROLE app LOGIN")
-        cluster.sql("CREATE ROLE clerk LOGIN")
-        cluster.sql("CREATE DATABASE shop OWNER app")
-        cluster.ask(
-            "postgres", "shop", "CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE TABLE admins (n citext);"
-        )
-        cluster.ask("app", "shop", BEFORE)
-        self.label = cluster.backup(1, "full")
-        # The recovery window begins in the second after the backup.
-        began = cluster.sql("SELECT date_trunc('second', now()) + interval '2 s'")
-        while cluster.sql(f"SELECT now() > '{began}'") != "t":
-            time.sleep(0.05)
-        cluster.ask("app", "shop", "INSERT INTO invoice (amount) VALUES (4711);")
-        self.moment = cluster.sql("SET timezone = 'UTC'; SELECT clock_timestamp()")
-        cluster.ask("app", "shop", AFTER)
-        cluster.archive()
-
-    def params(self, state: str, table: str, **given: t.Any) -> dict[str, t.Any]:
-        folder = self.cluster.folder
-        known = {name: option.get("default") for name, option in restored_table.argument_spec().items()}
-        return known | {
-            "state": state, "table": table.split(","), "time": self.moment, "passphrase": "of one run",
-            "timeout": 120.0,
-            "descriptor": str(folder / ("repository.json" if state == "extracted" else "member.json")),
-            "configuration": str(self.cluster.conf), "directory": str(self.root), "stanza": real.STANZA,
-            "restore_command": str(real.TOP / "roles/pgbackrest/files/restore_wal.py"),
-            "set": self.label, "timeline": 1, **given,
-        }  # fmt: skip
-
-    def step(self, state: str, table: str, *, check_mode: bool = False, **given: t.Any) -> dict[str, t.Any]:
-        return restored_table.act(self.params(state, table, **given), check_mode=check_mode, run=command.run)
-
-    def restore(self, table: str, **given: t.Any) -> dict[str, t.Any]:
-        """Restore a table, or several ones with commas in between. Returns the result of the last one."""
-        present = self.step("planned", table, owner=given.get("owner"))
-        extracted = self.step("extracted", table, present=present)
-        return list(self.step("loaded", table, extracted=extracted, **given)["tables"].values())[-1]
-
-    def ask(self, script: str, role: str = "app") -> str:
-        return self.cluster.ask(role, "shop", script)
-
-    def left(self) -> list[str]:
-        """What a run has left behind: rows in the repository, files of a copy, a role."""
-        rows = [path for path in self.rows() if path.stat().st_size > EMPTY_BYTES]
-        found = [str(path) for path in [*self.root.glob("restore-*"), *rows]]
-        return found + self.ask("SELECT rolname FROM pg_roles WHERE rolname = 'resilience_restorer'").split()
-
-    def rows(self) -> list[Path]:
-        return list((self.cluster.folder / "repo1/tables" / real.STANZA).glob("*"))
-
-
 @pytest.fixture(scope="module")
 def site() -> t.Iterator[Site]:
     with real.real_cluster() as cluster:
-        yield Site(cluster)
+        made = Site(cluster, BEFORE)
+        made.ask("INSERT INTO invoice (amount) VALUES (4711);")
+        made.damage(AFTER)
+        yield made
 
 
 @pytest.fixture(autouse=True)
@@ -297,13 +239,15 @@ def test_a_swap_leaves_out_what_needs_a_new_column(site: Site) -> None:
 def test_a_partition_returns(site: Site) -> None:
     found = site.restore("shop.public.parted_1")
     assert found["comparison"] == {"rows_now": 2, "rows_then": 2}
-    assert (found["swap"], found["blocks_swap"]) == (None, ["table public.parted"])
+    asked = "SELECT count(*) FROM parted WHERE tableoid = 'parted_1'::regclass; ROLLBACK;"
+    assert site.ask(found["swap"].replace("COMMIT;", asked)) == "2"
 
 
 def test_a_swap_is_refused_for_what_would_stay_with_the_old_table(site: Site) -> None:
     """PostgreSQL knows these objects by the number of the table, and not by its name."""
     site.ask("""
-CREATE TABLE used (n int);
+CREATE TABLE used (n serial);
+CREATE TABLE heir () INHERITS (used);
 CREATE FUNCTION doubled(used) RETURNS int LANGUAGE sql AS 'SELECT 2 * $1.n';
 CREATE TABLE secret (n int, uses used[]);
 CREATE POLICY known ON secret USING (n IN (SELECT n FROM used));
@@ -313,6 +257,7 @@ CREATE POLICY own ON used USING (n > 0);
     found = facts.read(LocalServer.of(member, command.run), "shop", "public", "used")
     assert found is not None
     assert found["dependents"] == [
+        "default value for column n of table public.heir",
         "function public.doubled(public.used)", "policy known on table public.secret", "table public.secret",
     ]  # fmt: skip
 
@@ -320,7 +265,7 @@ CREATE POLICY own ON used USING (n > 0);
 def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed(site: Site) -> None:
     left = f"tables/{real.STANZA}/left.gz"
     site.cluster.pgbackrest("--repo=1", "repo-put", left, input="rows of a killed run")
-    site.ask("DROP TABLE IF EXISTS parted_1_restored; DELETE FROM parted WHERE n = 1;")
+    site.ask("DROP TABLE IF EXISTS parted_1_restored; DELETE FROM parted WHERE n = 1; CREATE INDEX ON parted_1 (n);")
     names = "shop.public.parted,shop.public.log"
     present = site.step("planned", names)
     loaded = site.step("loaded", names, extracted=site.step("extracted", names, present=present))
@@ -328,7 +273,7 @@ def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed
     assert site.left() == []
     parted, log = loaded["tables"].values()
     assert parted["comparison"] == {"rows_now": 1, "rows_then": 2}
-    assert (parted["swap"], parted["blocks_swap"]) == (None, ["the partitions of public.parted"])
+    assert (parted["swap"], parted["blocks_swap"]) == (None, ["partition public.parted_1"])
     site.ask("".join(parted["merge"].values()))
     assert site.ask("SELECT n FROM parted ORDER BY n") == "1\n2"
     assert log["missing_parts"] == {}
@@ -338,6 +283,21 @@ def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed
         site.ask("SELECT tableoid::regclass, n, customer FROM log ORDER BY n") == '"log 1"|1|1\nlog_2a|11|2\nlog_2a|12|'
     )
     site.ask("DROP TABLE parted_restored;")
+
+
+def test_a_schema_returns_with_the_large_objects_of_its_owner_only(site: Site) -> None:
+    extracted = site.step("extracted", "shop.files.*", present=site.step("planned", "shop.files.*"))
+    names = ",".join(extracted["definitions"])
+    assert names == 'shop.files."*",shop.files."a.b"'
+    found = site.step("loaded", names, extracted=extracted)["tables"]['shop.files."*"']
+    assert site.ask(f"SELECT object FROM {found['large_objects']}") == "5001"
+    assert "1 of them did not belong to app" in found["missing_parts"]["large objects"]
+    assert site.left() == []
+    site.step("kept", names)
+    site.ask(found["swap"])
+    assert site.ask("SELECT encode(lo_get(5001), 'escape')") == "own"
+    with pytest.raises(RefusedError, match='large_objects_restored" exists already'):
+        site.step("planned", 'shop.files."*"')
 
 
 def test_a_merge_changes_no_tables_that_inherit(site: Site) -> None:
@@ -381,6 +341,8 @@ def test_with_foreign_keys_clients_are_refused(site: Site) -> None:
     [
         ("invoice", "the table needs its database and schema"),
         ("shp.public.invoice", "the cluster has no such database"),
+        ("shop.*.invoice", "the table needs its database and schema"),
+        ("shop.publik.*", "has no such schema"),
         ("shop.public.seen", "is a view"),
         ("shop.public.passing", "no backup contains its rows"),
         ("shop.public.taken", "taken_restored exists already"),

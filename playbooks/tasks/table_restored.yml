@@ -1,0 +1,83 @@
+---
+# Included on the observer. Restores tables beside the current ones. Needs: cluster, repository, resilience_table; asked_time, or if that is
+# empty asked_mistake; and time, which is searched.time or asked_time. Registers: present, searched, extracted, loaded.
+- name: table_restored | Check that the tables can be restored beside the current ones
+  fraiseql.resilience.restored_table:
+    state: planned
+    table: "{{ resilience_table }}"
+    time: "{{ asked_time | default(omit, true) }}"
+    owner: "{{ resilience_table_owner | default(omit, true) }}"
+  delegate_to: "{{ cluster.primary }}"
+  register: present
+
+- name: table_restored | Extend the recovery window until now
+  ansible.builtin.include_tasks: time_archived.yml
+  when: not ansible_check_mode
+
+- name: table_restored | Search the WAL for the mistake
+  fraiseql.resilience.restored_table:
+    state: searched
+    table: "{{ resilience_table }}"
+    before: "{{ asked_mistake }}"
+    since: "{{ resilience_restore_since | default(omit, true) }}"
+    present: "{{ present }}"
+    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    repo: "{{ resilience_restore_repo | default(omit, true) }}"
+    timeline: "{{ resilience_restore_timeline | default(cluster.timeline, true) }}"
+    directory: "{{ resilience_verify_directory | default(omit) }}"
+  delegate_to: "{{ resilience_verify_host | default(repository) }}"
+  register: searched
+  when: asked_time | length == 0
+
+- name: table_restored | Show the mistake
+  ansible.builtin.debug:
+    msg: "Found: {{ searched.mistake }}."
+  when: asked_time | length == 0
+
+- name: table_restored | Check that the recovery window includes the restore time
+  ansible.builtin.include_tasks: target_judged.yml
+  vars:
+    asked: "{{ repository }}"
+    # Check mode does not archive the newest WAL. The restore will.
+    awaited: "{{ ansible_check_mode and not present.archived and asked_time | length > 0 }}"
+    restore:
+      type: "{{ 'default' if awaited else 'time' }}"
+      target: "{{ '' if awaited else time }}"
+      exclusive: false
+      timeline: "{{ resilience_restore_timeline | default(cluster.timeline or '') }}"
+      repo: "{{ resilience_restore_repo | default('') }}"
+
+- name: table_restored | Create a passphrase to encrypt the copied rows
+  ansible.builtin.set_fact:
+    table_passphrase: "{{ lookup('ansible.builtin.password', '/dev/null', length=40, chars=['ascii_letters', 'digits']) }}"
+  no_log: true
+
+- name: table_restored | Copy the tables out of a temporary restore of the cluster
+  fraiseql.resilience.restored_table:
+    state: extracted
+    table: "{{ resilience_table }}"
+    time: "{{ time }}"
+    present: "{{ present }}"
+    # The search has seen the table in the WAL.
+    existed: "{{ asked_time | length == 0 or resilience_table_existed | default(false) }}"
+    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    repo: "{{ window.target.repo }}"
+    set: "{{ window.target.set }}"
+    timeline: "{{ window.target.timeline }}"
+    passphrase: "{{ table_passphrase }}"
+    directory: "{{ resilience_verify_directory | default(omit) }}"
+  delegate_to: "{{ resilience_verify_host | default(repository) }}"
+  register: extracted
+
+- name: table_restored | Load the restored rows and compare them with the current rows
+  fraiseql.resilience.restored_table:
+    state: loaded
+    table: "{{ extracted.definitions | list }}"
+    time: "{{ time }}"
+    owner: "{{ resilience_table_owner | default(omit, true) }}"
+    references: "{{ resilience_table_references | default(false) }}"
+    extracted: "{{ extracted }}"
+    passphrase: "{{ table_passphrase }}"
+  delegate_to: "{{ cluster.primary }}"
+  register: loaded
+  when: not ansible_check_mode
