@@ -1,7 +1,7 @@
 ---
 schema: fraiseql.resilience/runbook/1
 id: data_loss
-title: Data were deleted or changed by mistake on the whole cluster
+title: Data were deleted or changed by mistake
 owner: Database on call
 reviewed: 2026-11-26
 review_days: 90
@@ -20,7 +20,7 @@ detection:
   signs: []
 preconditions:
   - People or applications report the mistake. There is no alert for it.
-  - The time of the mistake can be found in a log of the application or of PostgreSQL.
+  - The time of the mistake can be found in a log, or in the WAL by the playbook restore_table with resilience_restore_before.
 objectives: {rto_seconds: 5400, rpo_seconds: 0}
 phases:
   response:
@@ -41,6 +41,9 @@ phases:
 parameters:
   CLUSTER: The cluster's name in the inventory.
   STANZA: Its pgBackRest stanza (resilience_stanza), by default the cluster's name.
+  DATABASE: The database with the damaged table.
+  TABLE: "The damaged table with its schema, such as public.invoices."
+  TIME: A time just before the table was damaged, with its offset from UTC, as in 2026-11-23 09:41:00+00.
   TYPE: "The type of the target: lsn, xid or time. lsn is the most exact."
   TARGET: The LSN, transaction id or time of the mistake, which is not restored. A time needs its offset from UTC, as in 2026-11-23 09:41:00+00.
   PRIMARY: The primary, as the playbook status names it.
@@ -58,7 +61,59 @@ steps:
     task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: before.json}}
     command:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA info}
-    next: {success: stop, failure: stop, unknown: stop}
+    next: {success: scope, failure: scope, unknown: scope}
+  - id: scope
+    type: decision
+    title: Are only single tables damaged?
+    text: Tables can be restored while clients work, and no other change is lost. A restore of the whole cluster loses every later change.
+    phase: response
+    seconds: 120
+    branches:
+      - {when: "yes, and their names are known", next: table}
+      - {when: "no, the whole cluster must return", next: stop}
+    next: {unknown: escalated}
+  - id: table
+    type: action
+    title: Restore the table from a temporary copy
+    text: >-
+      The current table does not change. If the time is not known, run the playbook with -e resilience_restore_before=drop (or truncate,
+      update, delete) instead of the time. By hand, first make sure that the disk has room for a second copy of the cluster. The commands
+      write the table to /var/lib/postgresql/restored-table.sql, and remove the copy.
+    phase: recovery
+    seconds: 2400
+    destructive: none
+    task:
+      playbook: restore_table
+      variables: {resilience_cluster: $CLUSTER, resilience_table: $DATABASE.$TABLE, resilience_restore_time: $TIME}
+    command:
+      - host: $PRIMARY
+        run: sudo -u postgres psql -XAtc 'SELECT pg_catalog.pg_current_xact_id()' && sudo -u postgres pgbackrest --stanza=$STANZA check
+      - host: $PRIMARY
+        run: |
+          cd / && sudo -u postgres bash -ec '
+            umask 077; copy=$(mktemp --directory /var/lib/postgresql/copy-XXXXXX); ctl="/usr/lib/postgresql/$1/bin/pg_ctl --pgdata=$copy/data"
+            trap "$ctl stop --mode=immediate || true; rm --recursive $copy" EXIT
+            pgbackrest --stanza=$2 --pg1-path=$copy/data --lock-path=$copy/lock --spool-path=$copy/spool --tablespace-map-all=$copy/spaces \
+              --archive-mode=off --type=time "--target=$3" --target-action=promote restore
+            sed --in-place --quiet "/^restore_command/p; /^recovery_target/p" $copy/data/postgresql.auto.conf
+            echo "local all all trust" >$copy/data/pg_hba.conf
+            echo "hot_standby = off" >$copy/data/postgresql.conf
+            $ctl start --log=$copy/log --options="-k $copy -c listen_addresses= -c max_logical_replication_workers=0 -c max_prepared_transactions=1000"
+            until pg_isready --quiet --host=$copy; do $ctl status >/dev/null || { tail $copy/log; exit 1; }; sleep 0.2; done
+            pg_dump --host=$copy --username=resilience_reader "--dbname=$4" "--table=$5" --file=/var/lib/postgresql/restored-table.sql
+          ' copy $VERSION $STANZA "$TIME" "$DATABASE" "$TABLE"
+    next: {success: merge, failure: escalated, unknown: escalated}
+  - id: merge
+    type: manual
+    title: Bring the rows back, as the table's owner
+    text: >-
+      Log in as the table's owner, never as a superuser. Run the part of the playbook's SQL that you need. By hand, load restored-table.sql
+      with psql if the table was dropped. Otherwise, load that file into an empty database, and copy the needed rows from there. Then delete
+      the file. Ask the person who reported the mistake to check the data.
+    phase: recovery
+    seconds: 900
+    destructive: none
+    next: {success: whole, failure: again, unknown: escalated}
   - id: stop
     type: manual
     title: Stop all writes of applications
@@ -243,7 +298,7 @@ verification: [whole]
 drill:
   outage: true
   failures: true
-  answers: {stop: done, agree: restore, right: standbys}
+  answers: {scope: stop, stop: done, agree: restore, right: standbys}
   not_tested:
     - "How long people take to notice a mistake"
 contacts:
@@ -256,6 +311,7 @@ questions:
   - How long did it take to notice the mistake, and which check should have found it?
   - Which changes were lost, and who was told?
 references:
+  - docs/restore-table.md
   - docs/restore.md#targets
   - docs/restore.md#if-the-playbook-refuses
   - docs/approvals.md

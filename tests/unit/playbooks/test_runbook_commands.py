@@ -69,6 +69,7 @@ class Typed:
         places = {
             "/var/lib/fraiseql-resilience": f"{self.folder}/{host}{'' if host == 'repositories' else '.host'}",
             "/var/lib/postgresql/$VERSION": str(self.folder),
+            "/var/lib/postgresql/": f"{self.folder}/",
             "/etc/pgbackrest.conf": f"{self.folder}/{host}.conf",
             "/usr/local/lib/fraiseql-resilience/restore_wal.py": self.restore_wal(host),
         }
@@ -199,6 +200,18 @@ def test_a_standby_gets_the_receivers_wal_and_the_old_primary_follows_it(typed: 
     assert cluster.sql("SELECT string_agg(slot_name, ' ' ORDER BY 1) FROM pg_replication_slots") == "pg_a2 pg_b1_lab"
     [kept] = cluster.folder.glob("data.kept-*")
     assert (kept / "global/pg_control").exists()
+
+
+def test_a_dropped_table_returns_alone(typed: Typed) -> None:
+    cluster = typed.cluster
+    cluster.sql("CREATE ROLE resilience_reader LOGIN IN ROLE pg_read_all_data; INSERT INTO written VALUES (1)")
+    cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '2 s')")
+    moment = cluster.sql("SELECT now()")
+    cluster.sql("DROP TABLE written")
+    typed.do(steps("data_loss")["table"], {"$PRIMARY": "data"}, TIME=moment, DATABASE="postgres", TABLE="written")
+    cluster.ask("postgres", "postgres", (cluster.folder / "restored-table.sql").read_text())
+    assert rows(cluster, cluster.port) == "1"
+    assert not [*cluster.folder.glob("copy-*"), *cluster.folder.glob("repo*/archive/**/*.history")]
 
 
 def test_a_cluster_returns_to_the_time_before_a_mistake(typed: Typed) -> None:
