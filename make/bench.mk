@@ -14,7 +14,7 @@ BUSY ?=
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
 # Measurements that need no lab.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status
 
 .PHONY: bench
 

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Count tests with a marker: sabotages that a check found, and attacks that were refused.
+"""Count tests with a marker: sabotages that a check found, attacks that were refused, and restored kinds of tables.
 
 A test that failed or was skipped stops the measurement.
 
@@ -53,6 +53,7 @@ class Marked:
 
 SABOTAGES = Marked("sabotage", "verify_sabotage_caught", "tests/unit/plugins")
 ATTACKS = Marked("attack", "attacks_refused", "tests/security")
+TABLES = Marked("table_kind", "tables_restored_exactly", "tests/unit/plugins/modules/test_restored_table_kinds.py")
 
 
 if __name__ == "__main__":

@@ -44,6 +44,7 @@ import marked
 import member_cpu
 import newcomer
 import on_lab
+import one_table
 import pages
 import paging
 import patroni
@@ -149,6 +150,10 @@ MEASUREMENTS = {
     "site_pages": Measurement(ours=pages.site, reference=pages.site_total, rounds=1, here=True),
     "members_lost": Measurement(ours=rounds.members_lost),
     "restore": Measurement(ours=rounds.restore, reference=rounds.raw_restore, before=rounds.sized(1)),
+    "restore_table": Measurement(
+        ours=one_table.by_playbook, reference=one_table.by_hand, before=one_table.make, after=one_table.remove, rounds=3
+    ),
+    "table_kinds": Measurement(ours=marked.TABLES.passed, reference=marked.TABLES.total, rounds=1, here=True),
     "restore_from_store": Measurement(
         ours=rounds.restore_from_store, reference=rounds.raw_restore_from_store, before=rounds.sized(1), rounds=10
     ),
