@@ -407,9 +407,27 @@ controller_templates:
           choices: []
         - question_name: Time
           question_description: Such as 2026-12-18 16:18:57+00
-          required: true
+          required: false
           type: text
           variable: resilience_restore_time
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Mistake to find
+          question_description: 'Without a time: drop, truncate, update or delete'
+          required: false
+          type: text
+          variable: resilience_restore_before
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Search since
+          question_description: 'Empty: one hour ago'
+          required: false
+          type: text
+          variable: resilience_restore_since
           min: 0
           max: 1024
           default: ''
