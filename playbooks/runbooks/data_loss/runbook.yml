@@ -76,7 +76,7 @@ steps:
     type: action
     title: Restore the table from a temporary copy
     text: >-
-      The current table does not change. If the time is not known, run the playbook with -e resilience_restore_before=drop (or truncate,
+      The current table does not change. If the time is not known, run restore_table with -e resilience_restore_before=drop (or truncate,
       update, delete) instead of the time. By hand, first make sure that the disk has room for a second copy of the cluster. The commands
       write the table to /var/lib/postgresql/restored-table.sql, and remove the copy.
     phase: recovery
@@ -91,17 +91,20 @@ steps:
       - host: $PRIMARY
         run: |
           cd / && sudo -u postgres bash -ec '
-            umask 077; copy=$(mktemp --directory /var/lib/postgresql/copy-XXXXXX); ctl="/usr/lib/postgresql/$1/bin/pg_ctl --pgdata=$copy/data"
-            trap "$ctl stop --mode=immediate || true; rm --recursive $copy" EXIT
-            pgbackrest --stanza=$2 --pg1-path=$copy/data --lock-path=$copy/lock --spool-path=$copy/spool --tablespace-map-all=$copy/spaces \
-              --archive-mode=off --type=time "--target=$3" --target-action=promote restore
-            sed --in-place --quiet "/^restore_command/p; /^recovery_target/p" $copy/data/postgresql.auto.conf
-            echo "local all all trust" >$copy/data/pg_hba.conf
-            echo "hot_standby = off" >$copy/data/postgresql.conf
-            $ctl start --log=$copy/log --options="-k $copy -c listen_addresses= -c max_logical_replication_workers=0 -c max_prepared_transactions=1000"
-            until pg_isready --quiet --host=$copy; do $ctl status >/dev/null || { tail $copy/log; exit 1; }; sleep 0.2; done
-            pg_dump --host=$copy --username=resilience_reader "--dbname=$4" "--table=$5" --file=/var/lib/postgresql/restored-table.sql
-          ' copy $VERSION $STANZA "$TIME" "$DATABASE" "$TABLE"
+            # $1: folder of the copy, $2: pg_ctl, $3: stanza, $4: time, $5: database, $6: table
+            test -d "$1"; umask 077; export PGDATA=$1/data PGHOST=$1
+            trap "$2 stop --mode=immediate || tail $1/log || true; rm --recursive $1" EXIT
+            pgbackrest --stanza=$3 --pg1-path=$1/data --lock-path=$1/lock --spool-path=$1/spool --tablespace-map-all=$1/spaces \
+              "--recovery-option=restore_command=pgbackrest --stanza=$3 --pg1-path=$1/data archive-get %f %p" \
+              --archive-mode=off --type=time "--target=$4" --target-action=promote restore
+            sed --in-place --quiet "/^restore_command/p; /^recovery_target/p" $1/data/postgresql.auto.conf
+            echo "local all all trust" >$1/data/pg_hba.conf
+            echo "hot_standby = off" >$1/data/postgresql.conf
+            $2 start --log=$1/log --options="-k $1 -c listen_addresses= -c max_logical_replication_workers=0 -c max_prepared_transactions=1000"
+            until pg_isready --quiet; do $2 status >/dev/null; sleep 0.2; done
+            pg_dump --username=resilience_reader "--dbname=$5" "--table=$6" --file=/var/lib/postgresql/restored-table.sql
+          ' copy "$(sudo -u postgres mktemp --directory --suffix=.copy --tmpdir=/var/lib/postgresql/)" \
+            /usr/lib/postgresql/$VERSION/bin/pg_ctl $STANZA "$TIME" "$DATABASE" "$TABLE"
     next: {success: merge, failure: escalated, unknown: escalated}
   - id: merge
     type: manual

@@ -211,7 +211,7 @@ def test_a_dropped_table_returns_alone(typed: Typed) -> None:
     typed.do(steps("data_loss")["table"], {"$PRIMARY": "data"}, TIME=moment, DATABASE="postgres", TABLE="written")
     cluster.ask("postgres", "postgres", (cluster.folder / "restored-table.sql").read_text())
     assert rows(cluster, cluster.port) == "1"
-    assert not [*cluster.folder.glob("copy-*"), *cluster.folder.glob("repo*/archive/**/*.history")]
+    assert not [*cluster.folder.glob("*.copy"), *cluster.folder.glob("repo*/archive/**/*.history")]
 
 
 def test_a_cluster_returns_to_the_time_before_a_mistake(typed: Typed) -> None:

@@ -25,8 +25,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
 )
 
 _PLACEHOLDER = re.compile(r"\b(?:TODO|FIXME|TBD)\b|\bx{3,}\b|<[^<>\s][^<>]*>", re.IGNORECASE)
-#: Variables and playbooks in prose.
-_VARIABLE = re.compile(r"\bresilience_[a-z0-9_]+\b")
+#: Variables and playbooks in prose. A role after --username is no variable.
+_VARIABLE = re.compile(r"(?<!--username=)\bresilience_[a-z0-9_]+\b")
 _PLAYBOOK = re.compile(r"\bthe playbook ([a-z_]+)\b", re.IGNORECASE)
 
 
