@@ -19,9 +19,7 @@ from lab_hosts import Lab, eventually
 
 SITE = "site"
 RESTART = "systemctl restart postgresql@$(basename $(dirname $data))-main"
-CHECKSUMS = (
-    "systemctl stop 'postgresql@*'; runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_checksums {} $data; "
-)
+CHECKSUMS = "systemctl stop 'postgresql@*'; runuser -u postgres -- /usr/lib/postgresql/*/bin/pg_checksums {} $data; "
 #: A module has no arguments on its command line.
 MODULE_WAITS = "until ps -C python3 -o wchan:30,args | grep -q 'nanosleep.*python3$'; do sleep 0.1; done"
 
