@@ -59,4 +59,16 @@ def drilled(folder: Path, *scenarios: str, whole_cores: bool = False) -> dict[st
     if not (folder / "load.json").exists() or not summaries:
         raise RoundFailed("the drills did not run on a slow machine; the reason stands above")
     found: dict[str, t.Any] = json.loads(summaries[-1].read_text(encoding="utf-8"))
-    return {drill["scenario"]: drill["verdict"] for drill in found["drills"]}
+    return by_scenario(found["drills"])
+
+
+def by_scenario(rows: t.Sequence[t.Mapping[str, str]]) -> dict[str, str]:
+    """Return the verdict of each drill. A failback has a row of its own, but belongs to the drill before it."""
+    verdicts: dict[str, str] = {}
+    drill = ""
+    for row in rows:
+        if row["scenario"] != "failback":
+            drill = row["scenario"]
+        if verdicts.get(drill, "passed") == "passed":
+            verdicts[drill] = row["verdict"]
+    return verdicts

@@ -14,6 +14,7 @@ from pathlib import Path
 import psutil
 import pytest
 import slow_machine
+import slow_series
 from lab_hosts import eventually
 
 
@@ -56,6 +57,12 @@ def test_the_load_ends_when_its_program_is_killed() -> None:
     program.wait()
     assert pids
     assert eventually(lambda: not any(map(runs, pids)), seconds=60)
+
+
+def test_a_failback_counts_as_a_part_of_its_drill() -> None:
+    rows = [("region_lost", "passed"), ("failback", "failed"), ("ransomware", "failed"), ("failback", "passed")]
+    found = slow_series.by_scenario([{"scenario": scenario, "verdict": verdict} for scenario, verdict in rows])
+    assert found == {"region_lost": "failed", "ransomware": "failed"}
 
 
 def runs(pid: str) -> bool:
