@@ -20,3 +20,24 @@
 - name: backed_up | Record when the new backup ended
   fraiseql.resilience.rto_timer:
     mark: new_backup
+
+# The new timeline may begin before the oldest backup of repository 2. Then the loss of a region would lose all newer data.
+- name: backed_up | Make sure that repository 2 can restore the new timeline
+  when: not repository_lost | default(false)
+  delegate_to: "{{ repository }}"
+  block:
+    - name: backed_up | Read which timelines the repositories can restore
+      fraiseql.resilience.recovery_window_info:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+      register: restorable
+
+    - name: backed_up | Take a full backup in repository 2
+      fraiseql.resilience.pgbackrest_backup:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        repo: 2
+        type: full
+        from_primary: true
+        wait: "{{ pgbackrest_backup_timeout | default(86400) }}"
+      when:
+        - 2 in restorable.timelines | map(attribute='repo')
+        - cluster.timeline not in restorable.windows | selectattr('repo', '==', 2) | rejectattr('ends_in_gap') | map(attribute='timeline')

@@ -332,6 +332,7 @@ CASES = (
             play(FAILOVER, **LOST, **NO_AGENT, pgbackrest_s3_endpoint="", around=ssh_refused("primary", "near")),
         ),
     ),
+    # The case standby_frozen restored the cluster to a time before the first backup of repository 2.
     Case(
         stopped("primary", "near"), name="region_lost_and_restored", at_home=True,
         asks=(play("restore", lost_region="$region"),),
