@@ -47,7 +47,7 @@ options:
     type: float
     default: 4.0
   directory:
-    description: Directory in which the folder C(resilience-copy) is created. Only root may be able to change it.
+    description: Directory in which the folder C(resilience-copy) is created. It must be writable only by root.
     type: path
     default: /var/lib
   timeout:

@@ -70,7 +70,7 @@ steps:
     seconds: 120
     branches:
       - {when: "yes, and their names are known", next: table}
-      - {when: "no, the whole cluster must return", next: stop}
+      - {when: "no, the whole cluster must be restored", next: stop}
     next: {unknown: escalated}
   - id: table
     type: action

@@ -123,7 +123,7 @@ def _fault(was: t.Mapping[str, t.Any] | None, now: t.Mapping[str, t.Any] | None)
     if was["rows"] != now["rows"]:
         return f"has {now['rows']} rows and had {was['rows']}"
     if was["hash"] is not None and now.get("oversized"):
-        return "has a row that is too large to read, and had none"
+        return "has a row that is too large to read, but had no such row before"
     if None not in (was["hash"], now["hash"]) and was["hash"] != now["hash"]:
         return "has the same number of rows, but with different content"
     return ""

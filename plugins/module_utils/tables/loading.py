@@ -233,7 +233,7 @@ def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: R
     failed = sql.failed(old, complaints, linked=order.linked)
     if others := order.objects["others"]:
         failed["large objects"] = (
-            f"{others} of them did not belong to {old['owner']}. The playbook restore_copy has them"
+            f"{others} of them did not belong to {old['owner']}. To read them, use the playbook restore_copy"
         )
     return {"missing_parts": failed, **_answer(order, server, owner, restored, present, trusted=trusted)}
 

@@ -115,7 +115,7 @@ def serve(
     :raises RefusedError: a copy runs already, or the disk is too small.
     """
     if not 0 < hours <= MOST_HOURS:
-        raise InputError("the copy cannot run for so many hours", given=hours, possible=f"above 0, up to {MOST_HOURS}")
+        raise InputError("the number of hours is out of range", given=hours, possible=f"above 0, up to {MOST_HOURS}")
     if (points.DESCRIPTORS / "repository.json").exists():
         raise InputError("a copy that people log in to must not run on the repository host")
     folder, member = folder_in(directory), points.described("member")
@@ -198,7 +198,7 @@ def recovered(copy: scratch.Scratch, request: scratch.Request, password: str, de
 
 def _prepare(folder: Path, place: scratch.Place, password: str, run: Runner) -> None:
     if folder.exists():
-        raise RefusedError(f"{folder} exists, and belongs to no copy", next_step="move this folder away")
+        raise RefusedError(f"{folder} exists, but is not a restored copy", next_step="move this folder away")
     run(["systemd-sysusers", "--inline", f'u {NAME} - "Restored copy of PostgreSQL"'], timeout=STEP_SECONDS)
     owned_files.write(LEFT, f"R! {folder}\n")
     owned_files.make_directory(folder)

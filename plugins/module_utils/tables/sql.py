@@ -529,7 +529,9 @@ def not_kept(old: Definition, restored: Definition, present: Definition | None) 
         if _unchecked(one, one["definition"]) != one["definition"]
     ]
     listed += old["dependents"] if present is None else []
-    listed += [f"what only partition {one['text']} had" for one in old["partitions"] if not one["plain"]]
+    listed += [
+        f"objects and settings specific to partition {one['text']}" for one in old["partitions"] if not one["plain"]
+    ]
     return list(dict.fromkeys(listed))
 
 

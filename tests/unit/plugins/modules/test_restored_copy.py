@@ -72,8 +72,8 @@ def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
 @pytest.mark.parametrize(
     ("given", "host", "reason"),
     [
-        ({"hours": 0}, "member", "so many hours"),
-        ({"hours": 169}, "member", "so many hours"),
+        ({"hours": 0}, "member", "hours is out of range"),
+        ({"hours": 169}, "member", "hours is out of range"),
         ({}, "repository", "must not run on the repository host"),
         *(({"directory": path}, "member", "only root can change") for path in ("/tmp", "/var/lib /etc", "/missing")),
     ],
