@@ -232,6 +232,20 @@ def after_fault(found: t.Sequence[Gap], marks: t.Mapping[str, Mark]) -> list[Gap
     return [gap for gap in found if fault is None or gap.t7_ns is None or gap.t7_ns > fault.monotonic_ns]
 
 
+def without_earlier_stalls(found: t.Sequence[Gap], marks: t.Mapping[str, Mark]) -> list[Gap]:
+    """Leave out shorter gaps without a failed attempt before the gap in which the promotion was requested.
+
+    Clients may work for minutes between a fault and its restore. A slow commit in that time is not the outage.
+    """
+    asked = marks["t5"].monotonic_ns if "t5" in marks else 0
+    own = next((gap for gap in found if gap.t1_ns < asked <= (gap.t7_ns or asked)), None)
+    return [
+        gap
+        for gap in found
+        if own is None or gap.t1_ns >= own.t1_ns or gap.seconds >= own.seconds or gap.failed + gap.unknown > 0
+    ]
+
+
 def find_outage(found: t.Sequence[Gap], at_least_seconds: float) -> Gap | None:
     """The first gap that the probe detected as an outage; if it detected none, the longest gap.
 
@@ -258,7 +272,7 @@ def build(found: t.Sequence[Gap], marks: t.Mapping[str, Mark], *, at_least_secon
     :param marks: see :func:`read_marks`. Marks for T1, T2, T7 and T8 are ignored.
     :param at_least_seconds: a shorter gap is not an outage.
     """
-    outage = find_outage(after_fault(found, marks), at_least_seconds)
+    outage = find_outage(without_earlier_stalls(after_fault(found, marks), marks), at_least_seconds)
     moments: dict[str, int] = {phase: mark.monotonic_ns for phase, mark in marks.items() if phase not in FELT}
     errors = {phase: mark.error_seconds for phase, mark in marks.items() if phase not in FELT}
     if outage is not None:

@@ -268,3 +268,17 @@ def test_a_decision_may_come_before_clients_notice_the_fault() -> None:
     early = {**MARKS, "promote_asked": mark(11.0)}
     assert verdicts(built(early))["chain_consistent"] is Verdict.UNKNOWN
     assert verdicts(built({**early, "decided": mark(10.5)}))["chain_consistent"] is Verdict.PASSED
+
+
+@pytest.mark.parametrize(
+    ("seconds", "failed", "held"), [(3, 0, True), (3, 1, False), (40, 0, False)], ids=["slow", "errors", "longer"]
+)
+def test_only_a_slow_commit_before_a_restore_is_not_the_outage(seconds: int, failed: int, held: bool) -> None:
+    def gap(begin: int, length: int, errors: int) -> chain_rules.Gap:
+        end = (begin + length) * SECOND
+        return chain_rules.Gap(begin * SECOND, None, (begin + 2) * SECOND, end, end, length, errors, 0)
+
+    marks = {"t0": chain_rules.Mark(0), "t5": chain_rules.Mark(210 * SECOND)}
+    chain = chain_rules.build([gap(50, seconds, failed), gap(200, 33, 500)], marks, at_least_seconds=0.2)
+    assert (chain.rto_seconds == 33) is held
+    assert (not chain.later) is held
