@@ -107,6 +107,7 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
         for name in left:
             client.call(f"--repo={order.through}", "--recurse", "repo-rm", f"{FOLDER}/{order.stanza}/{name}")
         definitions = {table: _definition(order, table, server) for table in _tables(order, server)}
+        large_objects.demand_own_names(definitions)
         storing = replace(client, run=leashed(run))
         for table, definition in definitions.items():
             _store(order, table, server, definition, storing, deadline)

@@ -314,6 +314,8 @@ SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format(
   'attached', ({_ATTACHED}),
   'family', ({_FAMILY}),
   'moved', ({_MOVED}),
+  'referenced', EXISTS (SELECT FROM pg_constraint WHERE conrelid <> c.oid
+     AND confrelid IN (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid))),
   'referenced_by', ({_REFERENCED_BY}),
   'dependents', ({_DEPENDENTS}))
   FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace JOIN pg_roles c_owner ON c_owner.oid = c.relowner

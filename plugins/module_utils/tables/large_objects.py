@@ -10,6 +10,7 @@ import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import facts, sql
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
 
@@ -24,7 +25,8 @@ OWNED = """SELECT json_build_object('oids', coalesce(json_agg(oid::bigint) FILTE
 PAGES = """COPY (SELECT object, coalesce(pageno, 0) * current_setting('block_size')::bigint / 4, coalesce(data, '')
   FROM unnest(ARRAY{oids}::oid[]) AS object LEFT JOIN pg_largeobject ON loid = object) TO STDOUT;"""
 #: 131072 opens an object for writing. An object that still exists keeps its privileges.
-WRITTEN = """SELECT count(lo_create(object))
+WRITTEN = """-- This overwrites the current content of these large objects. No copy of that content stays.
+SELECT count(lo_create(object))
   FROM (SELECT object FROM {pages} EXCEPT SELECT oid FROM pg_largeobject_metadata) AS lost;
 SELECT count(lo_truncate(lo_open(object, 131072), 0)) FROM (SELECT DISTINCT object FROM {pages}) AS restored;
 SELECT count(lo_put(object, place, data)) FROM {pages};"""
@@ -32,6 +34,16 @@ SELECT count(lo_put(object, place, data)) FROM {pages};"""
 
 def table_of(table: Table) -> Table:
     return Table(table.database, table.schema, f"{table.name}_large_objects")
+
+
+def demand_own_names(tables: t.Mapping[Table, Definition]) -> None:
+    """:raises RefusedError: a table has the name of another table's pages. Its owner would get these pages as rows."""
+    for table, found in tables.items():
+        if table_of(table) in tables and any(column["object"] for column in found["columns"]):
+            raise RefusedError(
+                f"the large objects of {table} need the same name as the restored {table_of(table)}",
+                next_step="restore these two tables in separate runs",
+            )
 
 
 def referred(server: LocalServer, database: str, table: Definition, timeout: float) -> dict[str, t.Any]:

@@ -112,7 +112,7 @@ def serve(
 
     :param dry: only check whether this is possible.
     :raises InputError: this host, the directory or the hours are not allowed.
-    :raises RefusedError: a copy runs already, or the disk is too small.
+    :raises RefusedError: a copy runs already, the disk is too small, or the backup lacks a tablespace.
     """
     if not 0 < hours <= MOST_HOURS:
         raise InputError("the number of hours is out of range", given=hours, possible=f"above 0, up to {MOST_HOURS}")
@@ -130,7 +130,9 @@ def serve(
             )
         if not dry:
             _remove(run)
-        request, _segment = points.request(point, points.client_of(place, member["stanza"], run))
+        client = points.client_of(place, member["stanza"], run)
+        request, _segment = points.request(point, client)
+        points.demand_known_tablespaces(point, client, Path(member["data_dir"]))
         found = {"label": point.set, "room": scratch.demand_room(place, request, "resilience_copy_host")}
         if dry:
             return found

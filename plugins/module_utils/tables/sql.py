@@ -406,8 +406,8 @@ def merged(restored: Definition, present: Definition) -> dict[str, str]:
         f"INSERT INTO {now} ({listed}){' OVERRIDING SYSTEM VALUE' if always else ''}\n  SELECT {listed} FROM {then}"
     )
     if not comparable(restored, present):
-        # With foreign keys, the DELETE could also remove rows of other tables.
-        if not columns or present["referenced_by"]:
+        # With foreign keys, also to a parent or a partition, the DELETE could remove rows of other tables.
+        if not columns or present["referenced"]:
             return {}
         return {"replace all rows": f"BEGIN;\nDELETE FROM {alone(present)};\n{copied};\nCOMMIT;"}
     changed = [name for name in columns if name not in always and name not in keys]

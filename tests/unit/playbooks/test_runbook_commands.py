@@ -213,6 +213,19 @@ def test_a_dropped_table_returns_alone(typed: Typed) -> None:
     assert rows(cluster, cluster.port) == "1"
     assert not [*cluster.folder.glob("*.copy"), *cluster.folder.glob("repo*/archive/**/*.history")]
 
+    # The copy would replay this tablespace into the primary's own directory.
+    cluster.as_owner("mkdir", f"{cluster.folder}/space")
+    cluster.sql(f"CREATE TABLESPACE space LOCATION '{cluster.folder}/space'")
+    cluster.sql("ALTER TABLE written SET TABLESPACE space")
+    moment = cluster.sql("SELECT now()")
+    cluster.sql("INSERT INTO written VALUES (2)")
+    cluster.sql("INSERT INTO written VALUES (3); CHECKPOINT")
+    file = cluster.folder / "data" / cluster.sql("SELECT pg_relation_filepath('written')")
+    before = file.read_bytes()
+    with pytest.raises(AssertionError):
+        typed.do(steps("data_loss")["table"], {"$PRIMARY": "data"}, TIME=moment, DATABASE="postgres", TABLE="written")
+    assert file.read_bytes() == before
+
 
 def test_a_cluster_returns_to_the_time_before_a_mistake(typed: Typed) -> None:
     cluster, book = typed.cluster, steps("data_loss")

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import points, served_copy
 from ansible_collections.fraiseql.resilience.plugins.modules import restored_copy
 
@@ -67,6 +67,13 @@ def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
         finally:
             cluster.control(data, "stop", "--mode=immediate")
         assert scratch.histories(client, 1) == {}
+
+        cluster.as_owner("mkdir", f"{cluster.folder}/space")
+        cluster.sql(f"CREATE TABLESPACE space LOCATION '{cluster.folder}/space'")
+        older, newer = (points.Point("", 1, label, 1) for label in (site.label, cluster.backup(1, "incr")))
+        points.demand_known_tablespaces(newer, client, cluster.folder / "data")
+        with pytest.raises(RefusedError, match="could overwrite files of this member"):
+            points.demand_known_tablespaces(older, client, cluster.folder / "data")
 
 
 @pytest.mark.parametrize(

@@ -28,7 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules, sql
 
 pytestmark = [
     pytest.mark.slow,
@@ -96,6 +96,8 @@ CREATE UNLOGGED TABLE files.cache (n int);
 SELECT lo_from_bytea(5002, 'of another role');
 \connect - app
 CREATE TABLE taken (n int);
+CREATE TABLE scan (page oid);
+CREATE TABLE scan_large_objects (object oid, place bigint, data bytea);
 CREATE TABLE taken_restored (n int);
 """
 AFTER = r"""
@@ -470,3 +472,21 @@ def test_a_failed_load_does_not_return_the_rows_of_an_unfinished_run(
     monkeypatch.setattr(loading, "LOAD", loading.LOAD.replace("GET", "false"))
     with pytest.raises(UnknownError, match="could not be loaded"):
         site.restore("shop.public.payment")
+
+
+def test_no_table_gets_the_large_objects_of_another_table_as_its_rows(site: Site) -> None:
+    with pytest.raises(RefusedError, match="need the same name"):
+        site.restore("shop.public.scan_large_objects,shop.public.scan")
+
+
+def test_no_delete_is_advised_that_cascades_through_the_parent_of_a_partition(site: Site) -> None:
+    cluster = site.cluster
+    server = LocalServer(str(cluster.bin), str(cluster.folder), cluster.port, "postgres", command.run)
+    for script, advised in (
+        ("CREATE TABLE lot (n int UNIQUE) PARTITION BY LIST (n); CREATE TABLE lot_1 PARTITION OF lot DEFAULT", True),
+        ("CREATE TABLE bid (n int REFERENCES lot (n) ON DELETE CASCADE)", False),
+    ):
+        site.ask(script)
+        found = facts.read(server, "shop", "public", "lot_1")
+        assert found is not None
+        assert ("replace all rows" in sql.merged(found, found)) == advised
