@@ -35,6 +35,8 @@ def test_a_dropped_database_is_dumped_from_a_copy(lab: Lab, tmp_path: Path, reco
         scene.sql("primary", "CREATE DATABASE shop")
         scene.sql("primary", "CREATE TABLE items AS SELECT md5('') AS name", "shop")
         moment = lab.value(scene.primary, "SELECT now()")
+        # Recovery stops at this commit, before the drop deletes the files.
+        scene.sql("primary", "DELETE FROM items", "shop")
         scene.sql("primary", "DROP DATABASE shop WITH (FORCE)")
         before = lab.standings()
         asked = command(scene, play("restore_copy", copy_host="$far", restore_time=moment, copy_hours=0.5))
