@@ -195,7 +195,8 @@ class Place:
 def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[str, t.Any]:
     """What the restore would do. Changes nothing.
 
-    :raises RefusedError: the stanza is of another cluster, the disk is too small, or the old data cannot be kept.
+    :raises RefusedError: the stanza is of another cluster, the disk is too small, the old data cannot be kept, or a
+        linked pg_wal holds other files.
     :raises UnknownError: the repository cannot be read, or the present data do not name their cluster.
     """
     stanza = client.info(request.repo)
@@ -203,8 +204,11 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
     demand_readable(stanza, [repo])
     _demand_same_cluster(place, stanza, repo, run)
     backup = _backup(stanza, repo, request)
-    keeps = request.keep and place.whole() and not _taken_up(place, read_state())
-    wal = place.wal_directory(read_state())
+    state = read_state()
+    wal = place.wal_directory(state)
+    if wal:
+        linked_wal.demand_only_wal(wal, place.os_user)
+    keeps = request.keep and _has_old_data(place, state, wal)
     if keeps:
         _demand_keepable(place)
         _demand_room(place, backup, more=_tree_bytes(wal) if wal else 0)
@@ -356,6 +360,15 @@ def _taken_up(place: Place, state: t.Mapping[str, t.Any]) -> bool:
     return (state.get("state") == "restoring" and not place.whole()) or (
         state.get("state") == "restored" and place.recovers()
     )
+
+
+def _has_old_data(place: Place, state: t.Mapping[str, t.Any], wal: Path | None) -> bool:
+    """Whether there is something to keep. Without pg_control, a linked pg_wal may still hold unarchived WAL."""
+    if place.whole():
+        return not _taken_up(place, state)
+    # A run may have been killed just before it renamed the directory.
+    untouched = not _taken_up(place, state) or bool(state.get("kept") and not Path(state["kept"]).exists())
+    return untouched and wal is not None and linked_wal.has_segments(wal, place.os_user)
 
 
 def _tree_bytes(directory: Path) -> int:

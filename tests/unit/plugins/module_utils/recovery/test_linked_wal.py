@@ -13,6 +13,7 @@ import pytest
 import real_cluster as real
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
@@ -71,3 +72,24 @@ def test_a_restore_in_place_keeps_the_link_unless_its_disk_is_lost(cluster: real
     shutil.rmtree(wal)
     assert restored(cluster, keep=False)["wal_directory"] is None
     assert link.is_dir() and not link.is_symlink()
+
+
+def test_other_files_are_refused_and_wal_is_kept_without_pg_control(cluster: real.Cluster) -> None:
+    wal = cluster.folder / "wal"
+    for name in ("lost+found/#12", "archive_status/notes", "space/16384"):
+        (wal / name).parent.mkdir(exist_ok=True)
+        (wal / name).touch()
+        with pytest.raises(RefusedError, match="not WAL"):
+            restored(cluster, keep=False)
+        (wal / name).unlink()
+    (wal / "space").rmdir()
+    assert restore.read_state() == {}
+
+    (cluster.folder / "data/global/pg_control").unlink()
+    before = {path.name: path.read_bytes() for path in wal.glob("0*")}
+    with pytest.raises(InterruptedError):
+        restored(cluster, keep=True, killed_in="cp")
+    # As if the run was killed before it renamed the directory.
+    Path(restore.read_state()["kept"]).rename(cluster.folder / "data")
+    kept = Path(restored(cluster, keep=True)["kept"])
+    assert before and all((kept / "pg_wal" / name).read_bytes() == content for name, content in before.items())
