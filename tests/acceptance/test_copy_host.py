@@ -31,8 +31,8 @@ printf '%s\n' '[global]' repo1-cipher-type=aes-256-cbc repo1-cipher-pass=hidden 
 printf '%s\n' '[global]' repo1-host=localhost repo1-host-type=tls repo1-host-config=$E/repo.conf compress-type=zst \
   $(tls repo1-host) $stanza >/etc/pgbackrest.conf
 chown postgres $E/* /etc/pgbackrest.conf; chmod 600 $E/* /etc/pgbackrest.conf
-echo '{"name": "db", "stanza": "orders", "os_user": "postgres", "bin_dir": "/usr/lib/postgresql/'$V'/bin"}' \
-  >$E/member.json
+echo '{"name": "db", "stanza": "orders", "os_user": "postgres", "bin_dir": "/usr/lib/postgresql/'$V'/bin",
+  "data_dir": "/var/lib/postgresql/'$V'/main"}' >$E/member.json
 systemd-run --uid=postgres pgbackrest --config=$E/repo.conf server
 pg_createcluster $V main --start -o archive_mode=on -o archive_command='pgbackrest --stanza=orders archive-push %p'
 $as pgbackrest --config=$E/repo.conf --stanza=orders stanza-create

@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
+import json
 import os
 import re
 import shutil
@@ -33,6 +34,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 
 STATE = Path("/var/lib/fraiseql-resilience")
 ROOT = STATE / "scratch"
+MEMBER = Path("/etc/fraiseql-resilience/member.json")
 CONFIGURATION = "/etc/pgbackrest.conf"
 RESTORE_WAL = "/usr/local/lib/fraiseql-resilience/restore_wal.py"
 PREFIX = "restore-"
@@ -115,7 +117,9 @@ class Scratch:
         """Restore the backup's files, and configure the recovery. Returns the seconds that this took.
 
         :raises CommandError: pgBackRest failed. ``stderr_tail`` has its own message.
+        :raises RefusedError: see :func:`demand_known_tablespaces`.
         """
+        demand_known_tablespaces(self.client, request.backup)
         # By default, do not use received WAL: the test must prove that the repository has all WAL.
         options = f"--stanza={self.client.stanza} --received={request.received or self.folder / 'none'}"
         if request.time is not None:
@@ -137,6 +141,35 @@ class Scratch:
             timeout=timeout,
         )
         return done.seconds
+
+
+def demand_known_tablespaces(client: Client, backup: Backup) -> None:
+    """Protect a member on this host. pgBackRest moves only the backup's tablespaces into the copy.
+
+    :raises RefusedError: the copy could replay a CREATE TABLESPACE, and then write to the member's own files.
+    """
+    if not MEMBER.exists():
+        return
+    data_dir = Path(json.loads(MEMBER.read_text(encoding="utf-8"))["data_dir"])
+    with owned_files.as_user(client.user):
+        links = sorted(data_dir.glob("pg_tblspc/[0-9]*"))
+    if not links:
+        return
+    known = {str(one["oid"]) for one in details(client, backup.repo, backup.label).get("tablespace") or []}
+    if newer := [str(link) for link in links if link.name not in known]:
+        raise RefusedError(
+            f"a tablespace is newer than backup {backup.label}, so the copy could overwrite files of this member",
+            given=", ".join(newer),
+            next_step="choose a time after a backup that has this tablespace, or run the playbook restore_table or"
+            " verify with a resilience_verify_host that is not a member",
+        )
+
+
+def details(client: Client, repo: int, label: str) -> dict[str, t.Any]:
+    """What pgBackRest knows about one backup, with its databases and tablespaces."""
+    told = json.loads(client.call(f"--repo={repo}", f"--set={label}", "info", "--output=json").stdout)
+    [backup] = [one for stanza in told for one in stanza["backup"] if one["label"] == label]
+    return dict(backup)
 
 
 def demand_room(place: Place, request: Request, variable: str = "resilience_verify_host") -> dict[str, int]:

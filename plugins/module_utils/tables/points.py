@@ -10,9 +10,8 @@ import typing as t
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts, window_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
@@ -71,27 +70,5 @@ def request(point: Point, client: Client, database: str | None = None) -> tuple[
 
 def _databases(point: Point, client: Client, database: str) -> tuple[str, ...]:
     """The only database to restore. Empty, for all, if it is newer than the backup: then WAL creates it."""
-    known = [one["name"] for one in _details(point, client).get("database-ref") or []]
+    known = [one["name"] for one in scratch.details(client, point.repo, point.set).get("database-ref") or []]
     return (database,) if database in known else ()
-
-
-def demand_known_tablespaces(point: Point, client: Client, data_dir: Path) -> None:
-    """Protect the member on this host. pgBackRest moves only the backup's tablespaces into the copy.
-
-    :raises RefusedError: the copy could replay a CREATE TABLESPACE, and then write to the member's own files.
-    """
-    known = {str(one["oid"]) for one in _details(point, client).get("tablespace") or []}
-    with owned_files.as_user(client.user):
-        newer = sorted(str(link) for link in data_dir.glob("pg_tblspc/[0-9]*") if link.name not in known)
-    if newer:
-        raise RefusedError(
-            f"a tablespace is newer than backup {point.set}, so the copy could overwrite files of this member",
-            given=", ".join(newer),
-            next_step="choose a time after a backup that has this tablespace, or use the playbook restore_table",
-        )
-
-
-def _details(point: Point, client: Client) -> dict[str, t.Any]:
-    told = json.loads(client.call(f"--repo={point.repo}", f"--set={point.set}", "info", "--output=json").stdout)
-    [backup] = [one for stanza in told for one in stanza["backup"] if one["label"] == point.set]
-    return dict(backup)

@@ -132,7 +132,7 @@ def serve(
             _remove(run)
         client = points.client_of(place, member["stanza"], run)
         request, _segment = points.request(point, client)
-        points.demand_known_tablespaces(point, client, Path(member["data_dir"]))
+        scratch.demand_known_tablespaces(client, request.backup)
         found = {"label": point.set, "room": scratch.demand_room(place, request, "resilience_copy_host")}
         if dry:
             return found

@@ -36,7 +36,7 @@ SEARCH = """SELECT rolpassword FROM pg_authid WHERE rolname <> current_user;
 TABLE pg_user_mapping; TABLE pg_subscription; TABLE pg_statistic;"""
 
 
-def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
+def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes(monkeypatch: pytest.MonkeyPatch) -> None:
     with real.real_cluster() as cluster:
         site = Site(cluster, f"CREATE TABLE items AS SELECT 7 AS n;\n\\connect - postgres\n{SECRETS}")
         site.damage("DROP TABLE items")
@@ -70,10 +70,14 @@ def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
 
         cluster.as_owner("mkdir", f"{cluster.folder}/space")
         cluster.sql(f"CREATE TABLESPACE space LOCATION '{cluster.folder}/space'")
-        older, newer = (points.Point("", 1, label, 1) for label in (site.label, cluster.backup(1, "incr")))
-        points.demand_known_tablespaces(newer, client, cluster.folder / "data")
-        with pytest.raises(RefusedError, match="could overwrite files of this member"):
-            points.demand_known_tablespaces(older, client, cluster.folder / "data")
+        monkeypatch.setattr(scratch, "MEMBER", cluster.folder / "member.json")
+        cluster.backup(1, "incr")
+        scratch.demand_known_tablespaces(client, client.info(1).backups_of(1)[-1])
+        # Verifications and restores of tables make their copies in the same way.
+        with scratch.made(place, real.STANZA, 1, run=command.run) as copy:
+            with pytest.raises(RefusedError, match="could overwrite files of this member"):
+                copy.restore(request, timeout=120)
+            assert list(copy.data.iterdir()) == []
 
 
 @pytest.mark.parametrize(
