@@ -230,6 +230,7 @@ def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: R
         restored, complaints = _created(one, server, owner, client, f"{begun}\0{ended}\0", left)
     # Clients may have changed the present table during the load.
     present = facts.read(server, table.database, table.schema, table.name)
+    rules.demand_printable([old, restored, present])
     failed = sql.failed(old, complaints, linked=order.linked)
     if others := order.objects["others"]:
         failed["large objects"] = (

@@ -29,6 +29,10 @@ READ_AS_WRITTEN = """SET client_encoding = 'UTF8';
 SET standard_conforming_strings = on;
 SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('statement_timeout', 'transaction_timeout');
 """
+#: A terminal obeys control characters when it shows the printed SQL, or when the user pastes it.
+CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")
+#: Comments and expressions may have tabs and several lines.
+CONTROL_IN_SQL = re.compile(r"(?![\t\n]|\r\n)[\x00-\x1f\x7f]")
 #: What is not a table, by its ``relkind``, with the next step.
 KINDS = {
     "v": ("a view", "restore the tables that the view reads"),
@@ -91,11 +95,31 @@ def similar(table: str, known: t.Sequence[str]) -> list[str]:
     return difflib.get_close_matches(table, known, n=5, cutoff=0.5)
 
 
+def demand_printable(found: object, key: str = "") -> None:
+    """Check a definition, or its part ``key``. Other roles can add dependents, so :func:`_remarks` cleans these.
+
+    :raises RefusedError: a control character would get into the printed SQL.
+    """
+    if isinstance(found, dict):
+        for name, value in found.items():
+            demand_printable(value, name)
+    elif isinstance(found, list) and key != "dependents":
+        for value in found:
+            demand_printable(value, key)
+    elif isinstance(found, str) and (CONTROL if key in ("schema", "name", "text") else CONTROL_IN_SQL).search(found):
+        raise RefusedError(
+            "a name or a text in the table's definition has a control character, so its SQL is not safe to print",
+            given=ascii(found),
+            next_step="leave this table out, and read its rows with the playbook restore_copy",
+        )
+
+
 def demand_supported(table: Table, found: Definition) -> None:
     """Require a table whose rows are in the backups.
 
     :raises RefusedError: it, or one of its partitions, is something else.
     """
+    demand_printable(found)
     for one in [found, *found["partitions"]]:
         name = table if one is found else one["text"]
         if one["kind"] not in ("r", "p"):
@@ -261,4 +285,4 @@ def _choice(found: t.Mapping[str, t.Any]) -> str:
 
 def _remarks(lines: t.Iterable[str]) -> str:
     """The lines as comments for psql. A name may contain the end of a line."""
-    return "\n".join(f"--   {' '.join(one.splitlines())}" for one in lines)
+    return "\n".join(f"--   {CONTROL.sub(' ', one)}" for one in lines)

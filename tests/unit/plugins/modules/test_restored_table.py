@@ -490,3 +490,15 @@ def test_no_delete_is_advised_that_cascades_through_the_parent_of_a_partition(si
         found = facts.read(server, "shop", "public", "lot_1")
         assert found is not None
         assert ("replace all rows" in sql.merged(found, found)) == advised
+
+
+def test_control_characters_are_refused(site: Site) -> None:
+    for script in (
+        r'CREATE TABLE odd.U&"a\000Ab" (n int)',
+        r'CREATE TABLE odd.t (U&"\001B[2J" int)',
+        r'CREATE TABLE odd.t (n int); CREATE POLICY U&"\0003" ON odd.t',
+    ):
+        site.ask(f"CREATE SCHEMA odd; {script}")
+        with pytest.raises(RefusedError, match="control character"):
+            site.step("planned", "shop.odd.*")
+        site.ask("DROP SCHEMA odd CASCADE")
