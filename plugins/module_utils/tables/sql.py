@@ -504,6 +504,10 @@ def _put_aside(present: Definition) -> t.Iterator[str]:
             yield f"ALTER TABLE {link['parent']} DETACH PARTITION {link['child']};"
         else:
             yield f"ALTER TABLE {link['child']} NO INHERIT {link['parent']};"
+    # Otherwise, a client's DELETE in another table would fail because of the replaced rows, or would delete them.
+    for one in present["constraints"]:
+        if one["type"] == "f" and not one["self"]:
+            yield f"ALTER TABLE {present['text']} DROP CONSTRAINT IF EXISTS {quoted(one['name'])};"
     for one in present["partitions"]:
         yield _renamed("TABLE", one["schema"], one["name"], beside(one["name"], REPLACED))
         yield from (_renamed("INDEX", one["schema"], name, beside(name, REPLACED)) for name in one["indexes"].values())
@@ -527,6 +531,11 @@ def not_kept(old: Definition, restored: Definition, present: Definition | None) 
         f"ALTER TABLE {one['text']} VALIDATE CONSTRAINT {quoted(one['name'])};"
         for one in [*keys, *(present or old)["referenced_by"]]
         if _unchecked(one, one["definition"]) != one["definition"]
+    ]
+    listed += [
+        f"ALTER TABLE {old['text']} ADD CONSTRAINT {quoted(one['name'])} {one['definition']};"
+        for one in (present or old)["constraints"]
+        if one["type"] == "f" and not one["inherited"] and one["name"] not in _names(old)
     ]
     listed += old["dependents"] if present is None else []
     listed += [

@@ -502,3 +502,20 @@ def test_control_characters_are_refused(site: Site) -> None:
         with pytest.raises(RefusedError, match="control character"):
             site.step("planned", "shop.odd.*")
         site.ask("DROP SCHEMA odd CASCADE")
+
+
+def test_a_replaced_table_neither_blocks_a_delete_nor_loses_rows(site: Site) -> None:
+    cluster = site.cluster
+    server = LocalServer(str(cluster.bin), str(cluster.folder), cluster.port, "postgres", command.run)
+    site.ask("CREATE TABLE pet (a int, b int); CREATE TABLE pet_restored (LIKE pet)")
+    old = facts.read(server, "shop", "public", "pet")
+    site.ask(
+        "CREATE TABLE home (n int PRIMARY KEY); INSERT INTO home VALUES (1); INSERT INTO pet VALUES (1, 1);"
+        "ALTER TABLE pet ADD FOREIGN KEY (a) REFERENCES home, ADD FOREIGN KEY (b) REFERENCES home ON DELETE CASCADE"
+    )
+    restored, present = (facts.read(server, "shop", "public", name) for name in ("pet_restored", "pet"))
+    assert old and restored
+    site.ask(sql.swapped(old, restored, present))
+    assert site.ask("DELETE FROM home; TABLE pet_replaced") == "1|1"
+    site.ask("".join(sql.not_kept(old, restored, present)))
+    assert site.ask("SELECT count(*) FROM pg_constraint WHERE conrelid = 'pet'::regclass") == "2"
