@@ -101,7 +101,8 @@ def chosen(found: t.Sequence[Mistake], kind: str, tables: str, since: float) -> 
             next_step="correct the name, or set resilience_restore_since to a time before the mistake at which the"
             " table existed. With --check, the newest WAL may not be archived yet",
         )
-    first, *others = heapq.nlargest(LISTED, found)
+    # Tables that were dropped one after the other all exist only before the oldest drop.
+    first, *others = (heapq.nsmallest if kind == "drop" else heapq.nlargest)(LISTED, found)
     if others:
         raise InputError(
             f"several transactions may be the mistake in {tables}",

@@ -114,20 +114,17 @@ def _records(
 def _drops(
     order: Order, drops: t.Sequence[Mistake], window: Window, place: scratch.Place, client: Client, deadline: Deadline
 ) -> list[Mistake]:
-    """The first transaction that dropped one of the tables; empty if there is none.
+    """The transactions that dropped one of the tables, or one of their partitions.
 
-    A copy from before the newest drop usually knows the tables. Otherwise, a copy from before the oldest one does.
+    A name may have belonged to several tables. So copies from before the oldest and the newest drop are both asked.
     """
     database = order.tables[0].database
-    # Several tables may have been dropped one after the other.
-    single = len(order.tables) == 1 and order.tables[0].name
-    for drop in dict.fromkeys([*drops[-1:], *drops[:1]] if single else [*drops[:1], *drops[-1:]]):
+    oids: set[int] = set()
+    for drop in dict.fromkeys([*drops[:1], *drops[-1:]]):
         backup = [one for one in window.backups if one.stopped + 1 < drop.moment][-1]
         point = points.Point(drop.before, order.repo, backup.label, order.timeline)
         request, _segment = points.request(point, client, database)
         scratch.demand_room(place, request)
         with extraction.copied(request, place, client, deadline) as (server, _seconds):
-            oids = facts.numbers(server.sql, order.tables)["oids"]
-        if found := [one for one in drops if one.dropped.intersection(oids)]:
-            return found[:1]
-    return []
+            oids.update(facts.numbers(server.sql, order.tables)["oids"])
+    return [one for one in drops if one.dropped & oids]

@@ -21,6 +21,7 @@ CREATE TABLE items AS SELECT generate_series(1, 100) AS n;
 CREATE INDEX ON items (n);
 CREATE TABLE other AS TABLE items;
 CREATE TABLE gone AS TABLE items;
+CREATE TABLE twice ();
 CREATE TABLE log (n int) PARTITION BY LIST (n);
 CREATE TABLE log_1 PARTITION OF log DEFAULT;
 """
@@ -41,8 +42,9 @@ SELECT pg_logical_emit_message(true, format(
   FROM pg_database WHERE datname = 'shop';
 REINDEX TABLE items;
 DROP TABLE gone;
+DROP TABLE twice; CREATE TABLE twice ();
 """
-LATER = "TRUNCATE log; CREATE TABLE gone (n int); CREATE TABLE brief (); DROP TABLE brief;"
+LATER = "TRUNCATE log; CREATE TABLE gone (n int); CREATE TABLE brief (); DROP TABLE brief, twice;"
 
 
 @pytest.fixture(scope="module")
@@ -88,3 +90,10 @@ def test_the_search_begins_at_the_given_time(site: Site) -> None:
     later = searched(site, "log", "truncate")["time"]
     with pytest.raises(InputError, match="no UPDATE of"):
         searched(site, "other", "update", since=later)
+
+
+def test_the_user_chooses_between_two_drops_of_one_name(site: Site) -> None:
+    with pytest.raises(InputError, match="several transactions") as caught:
+        searched(site, "twice", "drop")
+    first, second = map(int, re.findall(r"transaction (\d+) dropped", caught.value.possible))
+    assert first < second
