@@ -97,6 +97,8 @@ def test_the_copy_is_confined_and_ends_by_itself(hosts: Hosts) -> None:
     assert ask("SELECT n, pg_is_in_recovery() FROM items") == "7|t"
     assert hosts.run("db", "pgrep --count --exact -u resilience-copy postgres; true") == "0"
     assert ask("SELECT shell('id -Gn; grep NoNewPrivs /proc/self/status')") == "resilience-copy\nNoNewPrivs:\t1"
+    assert ask("SELECT shell('cat /proc/self/oom_score_adj')") == "1000"
+    assert hosts.run("db", "systemctl show --value --property=MemoryMax resilience-copy").isdigit()
     for line in ATTACKS:
         assert re.search("denied|not permitted|not supported|Read-only", ask(f"SELECT shell('{line}')")), line
     assert ask("SELECT shell('ln -s /etc/fraiseql-resilience planted; grep -rl cipher-pass ..')") == ""

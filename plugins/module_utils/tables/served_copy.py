@@ -55,6 +55,8 @@ CONFINED = {
     "ProtectProc": "invisible",
     "RemoveIPC": "true",
     # The member on this host has priority.
+    "MemoryMax": "25%",
+    "MemorySwapMax": "0",
     "OOMScoreAdjust": "1000",
     "Nice": "10",
 }
