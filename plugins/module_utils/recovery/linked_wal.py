@@ -17,11 +17,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 
 LOST = "lost+found"
-#: What PostgreSQL and pgBackRest create in pg_wal, also their temporary files.
+#: What PostgreSQL, pgBackRest and restore_wal.py create in pg_wal, also their temporary files.
 FOLDERS = ("archive_status", "summaries")
 FILE = re.compile(
     r"([0-9A-F]{24}(\.partial|\.[0-9A-F]{8}\.backup)?|[0-9A-F]{8}\.history|([0-9A-F]{40}|temp)\.summary"
-    r"|RECOVERYXLOG|RECOVERYHISTORY|xlogtemp\.\d+)(\.ready|\.done)?((\.pgbackrest)?\.tmp)?"
+    r"|RECOVERYXLOG|RECOVERYHISTORY|xlogtemp\.\d+)(\.ready|\.done|\.newest)?((\.pgbackrest)?\.tmp)?"
 )
 
 
