@@ -55,6 +55,8 @@ CONFINED = {
     "ProtectProc": "invisible",
     "RemoveIPC": "true",
     # The member on this host has priority.
+    "MemoryMax": "25%",
+    "MemorySwapMax": "0",
     "OOMScoreAdjust": "1000",
     "Nice": "10",
 }
@@ -132,7 +134,7 @@ def serve(
             _remove(run)
         client = points.client_of(place, member["stanza"], run)
         request, _segment = points.request(point, client)
-        points.demand_known_tablespaces(point, client, Path(member["data_dir"]))
+        scratch.demand_known_tablespaces(client, request.backup)
         found = {"label": point.set, "room": scratch.demand_room(place, request, "resilience_copy_host")}
         if dry:
             return found
