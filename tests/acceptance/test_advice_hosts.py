@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from advice import all_advice
-from advice_faults import PROBE, changed, in_unit, person, stopped
+from advice_faults import changed, in_unit, person, stopped
 from following import Case, Record, Scene, command, follow, followed, module, nothing, places, play, staged, tasks
 from lab_hosts import Lab
 
@@ -61,7 +61,7 @@ def receiver_detached(scene: Scene) -> t.Iterator[None]:
 @contextlib.contextmanager
 def ledger_lost(scene: Scene) -> t.Iterator[None]:
     follow(scene, command(scene, module("observer", "", "recovery_probe", state="started")))
-    scene.said("observer", f"rm $(readlink /proc/$(systemctl show -P MainPID {PROBE})/fd/* | grep jsonl | sort -u)")
+    scene.said("observer", "rm /var/lib/fraiseql-resilience/probe/probe/ledgers/*.jsonl")
     yield
 
 

@@ -99,7 +99,7 @@ def test_sockets_of_systemd_are_used_only_if_they_are_for_this_process(monkeypat
     own = str(agent.os.getpid())
     assert agent.listening_sockets(addresses, {"LISTEN_PID": own, "LISTEN_FDS": "2"}) == [3, 4]
     assert agent.listening_sockets(addresses[:1], {"LISTEN_PID": own, "LISTEN_FDS": "1"}) == [3]
-    for environ in ({"LISTEN_PID": "1", "LISTEN_FDS": "2"}, {"LISTEN_PID": own, "LISTEN_FDS": "1"}, {}):
+    for environ in ({"LISTEN_PID": "-1", "LISTEN_FDS": "2"}, {"LISTEN_PID": own, "LISTEN_FDS": "1"}, {}):
         assert agent.listening_sockets(addresses, environ) == addresses
 
 
