@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+import contextlib
+import typing as t
 from pathlib import Path
 
 import pytest
-from advice_faults import both, changed, locked_out, service_stopped
-from following import Case, Record, command, follow, followed, nothing, places, play, provoked, staged
+from advice_faults import both, changed, in_inventory, locked_out, service_stopped
+from following import Case, Record, Scene, command, follow, followed, nothing, places, play, provoked, staged
 from lab_hosts import Lab
 
 INCIDENT = "incident"
@@ -35,10 +37,33 @@ NOT_WRITABLE = both(
     )
 )
 NOTE = {"incident_state": "noted", "incident_note": "Restarted PgBouncer"}
+OPEN = {"incident_state": "opened", "severity": "sev2", "incident_summary": "Orders are slow"}
+
+
+@contextlib.contextmanager
+def phones_down(scene: Scene) -> t.Iterator[None]:
+    """The push server is stopped. It is the only receiver, because the lab's webhook needs a test that listens."""
+    phones = [one for one in scene.lab.variable(scene.observer, "monitoring_receivers") if one["kind"] == "ntfy"]
+    scene.end.enter_context(in_inventory(monitoring_receivers=phones[:1], monitoring_watchdog_url="")(scene))
+    with service_stopped("store-b", "ntfy")(scene):
+        yield
+
+
+@contextlib.contextmanager
+def nowhere_writable(scene: Scene) -> t.Iterator[None]:
+    """Neither the control node nor a host can keep an incident."""
+    own = scene.folder / "evidence" / "incidents"
+    own.parent.mkdir()
+    own.touch()
+    with NOT_WRITABLE(scene):
+        yield
+    own.unlink()
+
 
 CASES = (
     Case(nothing, name="alert_not_firing", asks=(play("acknowledge", "status", alert="NoPrimary"),)),
-    Case(service_stopped("store-b", "ntfy"), name="phones_down", asks=(play(INCIDENT, incident_state="test"),)),
+    Case(phones_down, asks=(play(INCIDENT, incident_state="test"),)),
+    Case(nowhere_writable, asks=(play(INCIDENT, **OPEN, incident_another=True),)),
 )
 
 
@@ -53,8 +78,7 @@ def test_an_incident_is_opened_and_closed_by_advice(lab: Lab, tmp_path: Path, re
         advised = []
         for ask in (
             play(INCIDENT, **NOTE),
-            play(INCIDENT, incident_state="opened", severity="sev2", incident_summary="Orders are slow"),
-            play(INCIDENT, **NOTE, around=NOT_WRITABLE),
+            play(INCIDENT, **OPEN),
             play(INCIDENT, "detect", incident_state="closed", around=locked_out("resilience_probe")),
         ):
             found = provoked(scene, ask)

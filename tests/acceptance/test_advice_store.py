@@ -16,7 +16,7 @@ from pathlib import Path
 
 import boto3
 import pytest
-from advice_faults import changed, in_inventory
+from advice_faults import in_inventory, outside
 from following import Case, Record, Scene, followed, places, play, staged
 from lab_hosts import Lab
 
@@ -67,8 +67,16 @@ def attacker_at_work(scene: Scene) -> t.Iterator[None]:
             over.set()
 
 
-OBJECTS = "find /var/lib /srv -type d -name advice-object -exec chmod {} {{}} +"
-READ_ONLY = changed("store-b", OBJECTS.format("u-w"), OBJECTS.format("u+w"))
+@contextlib.contextmanager
+def read_only(scene: Scene) -> t.Iterator[None]:
+    folder = scene.said("store-b", f"echo /var/lib/minio/*/{scene.path}")
+    outside(scene, "store-b", "mount", "mount", "--bind", "--read-only", folder, folder)
+    try:
+        yield
+    finally:
+        outside(scene, "store-b", "mount", "umount", "--lazy", folder)
+
+
 RESTORED = {"repository_before": "$moment", "pgbackrest_repo2_path": "/$path"}
 WRITER_IS_OWNER = in_inventory(
     pgbackrest_s3_key="{{ resilience_s3_owner_key }}", pgbackrest_s3_key_secret="{{ resilience_s3_owner_secret }}"
@@ -76,7 +84,7 @@ WRITER_IS_OWNER = in_inventory(
 
 CASES = (
     Case(object_overwritten, asks=(
-        play("repository_restore", **RESTORED, around=READ_ONLY),
+        play("repository_restore", **RESTORED, around=read_only),
         play("repository_restore", **RESTORED, around=attacker_at_work),
     )),
     Case(WRITER_IS_OWNER, name="writer_is_owner", asks=(play("drill", "repository_audit", scenario="ransomware"),)),
