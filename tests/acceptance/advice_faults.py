@@ -28,7 +28,7 @@ def outside(scene: Scene, host: str, namespace: str, *argv: str, stdin: str = ""
     asked = scene.lab.podman(host, "inspect", "--format", "{{.State.Pid}}")
     pid = subprocess.run(asked, check=True, capture_output=True, text=True, timeout=30).stdout.strip()
     become = [] if os.geteuid() == 0 else ["sudo", "-n"]
-    entered = [*become, "nsenter", f"--{namespace}", "--target", pid, "--", *argv]
+    entered = [*become, "nsenter", f"--{namespace}", "--pid", "--target", pid, "--", *argv]
     subprocess.run(entered, check=True, capture_output=True, text=True, timeout=30, input=stdin)
 
 

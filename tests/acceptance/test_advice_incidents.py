@@ -44,7 +44,8 @@ OPEN = {"incident_state": "opened", "severity": "sev2", "incident_summary": "Ord
 def phones_down(scene: Scene) -> t.Iterator[None]:
     """The push server is stopped. It is the only receiver, because the lab's webhook needs a test that listens."""
     phones = [one for one in scene.lab.variable(scene.observer, "monitoring_receivers") if one["kind"] == "ntfy"]
-    scene.end.enter_context(in_inventory(monitoring_receivers=phones[:1], monitoring_watchdog_url="")(scene))
+    receivers = in_inventory(monitoring_receivers=phones[:1], monitoring_watchdog_url=f"{phones[0]['url']}-watchdog")
+    scene.end.enter_context(receivers(scene))
     with service_stopped("store-b", "ntfy")(scene):
         yield
 

@@ -28,6 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
@@ -215,6 +216,10 @@ def test_restored_tables_are_loaded_with_their_owners_rights_at_most(trapped: Ho
                 names = (part[1:-1].replace('""', '"') if part.startswith('"') else part for part in (schema, name))
                 table = Table(hostile.DATABASE, *names)
                 order = extraction.Order({table: {}}, "then", real.STANZA, 1, label, 1, "secret")
+                if not f"{schema}{name}".isprintable():
+                    with pytest.raises(RefusedError, match="control character"):
+                        extraction._definition(order, table, server)
+                    continue
                 definition = extraction._definition(order, table, server)
                 extraction._store(order, table, server, definition, client, Deadline(60))
                 loaded[f"{schema}.{name}"] = loading.Order(table, "then", definition, order.passphrase)

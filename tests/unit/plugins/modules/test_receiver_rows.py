@@ -22,7 +22,8 @@ def kept(protected: t.Any, folder: Path, fork_lsn: str | None) -> Path:
     """The primary's current segment, as the receiver of a lost region keeps it."""
     place = folder / "received/diverged/20261218T180000Z"
     place.mkdir(parents=True)
-    name = protected.primary.sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
+    # The primary may begin a new segment at any time. This one certainly has a record.
+    name = protected.primary.sql("SELECT pg_walfile_name(pg_logical_emit_message(true, 'test', ''))")
     shutil.copy(protected.primary.data / "pg_wal" / name, place / f"{name}.partial")
     (place / "diverged.json").write_text(json.dumps({"fork_lsn": fork_lsn}))
     protected.give(folder / "received")
