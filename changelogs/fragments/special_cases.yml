@@ -17,4 +17,4 @@ bugfixes:
   - verification - a missing locale on the repository host is ``unknown`` at once. Before, the verification waited for hours, or failed.
   - verification - list invalid databases, and tables with a row of more than 1 GB as text, under ``not_tested``.
   - rejoin - a database that an interrupted ``DROP DATABASE`` left no longer prevents saving the rows of other databases.
-  - verify, restore_table - on a member, refuse a backup that lacks one of its tablespaces. The copy could overwrite this tablespace.
+  - verify, restore_table - a copy stops at a tablespace that is newer than its backup. Before, it could overwrite the files of a member.

@@ -79,7 +79,8 @@ steps:
       The current table does not change. If the time is not known, run restore_table with -e resilience_restore_before=drop (or truncate,
       update, delete) instead of the time. By hand, first make sure that the disk has room for a second copy of the cluster. The commands
       write the table to /var/lib/postgresql/restored-table.sql, and remove the copy. For a partitioned table, they need a TABLE that
-      also matches the partitions, such as public.invoices*. Otherwise, the file has no rows.
+      also matches the partitions, such as public.invoices*. Otherwise, the file has no rows. They fail if a tablespace was created
+      between the backup and that time.
     phase: recovery
     seconds: 2400
     destructive: none
@@ -93,15 +94,13 @@ steps:
         run: |
           cd / && sudo -u postgres bash -ec '
             # $1: folder of the copy, $2: pg_ctl, $3: stanza, $4: time, $5: database, $6: table
-            spaces=$(psql -XAtc "SELECT pg_catalog.pg_ls_dir(\$\$pg_tblspc\$\$)")
             test -d "$1"; umask 077; export PGDATA=$1/data PGHOST=$1
-            trap "$2 stop --mode=immediate || tail $1/log || true; rm --recursive $1" EXIT
+            trap "set +e; $2 stop --mode=immediate || tail $1/log; $2 status || { chmod --recursive u+w $1; rm --recursive $1; }" EXIT
             pgbackrest --stanza=$3 --pg1-path=$1/data --lock-path=$1/lock --spool-path=$1/spool --tablespace-map-all=$1/spaces \
               "--recovery-option=restore_command=pgbackrest --stanza=$3 --pg1-path=$1/data archive-get %f %p" \
               --archive-mode=off --type=time "--target=$4" --target-action=promote restore
-            for space in $spaces; do
-              test -e $1/data/pg_tblspc/$space || { echo "Tablespace $space is newer than the backup. The copy would overwrite it."; exit 1; }
-            done
+            # Otherwise, the copy would replay a new tablespace into the files of the primary.
+            chmod u-w $1/data/pg_tblspc
             sed --in-place --quiet "/^restore_command/p; /^recovery_target/p" $1/data/postgresql.auto.conf
             echo "local all all trust" >$1/data/pg_hba.conf
             echo "hot_standby = off" >$1/data/postgresql.conf

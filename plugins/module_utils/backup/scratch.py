@@ -34,10 +34,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 
 STATE = Path("/var/lib/fraiseql-resilience")
 ROOT = STATE / "scratch"
-MEMBER = Path("/etc/fraiseql-resilience/member.json")
 CONFIGURATION = "/etc/pgbackrest.conf"
 RESTORE_WAL = "/usr/local/lib/fraiseql-resilience/restore_wal.py"
 PREFIX = "restore-"
+TABLESPACE_LINKS = "data/pg_tblspc"
 PROC = Path("/proc")
 SYSTEM_DATABASES = ("postgres", "template0", "template1")
 #: Disk space for a restore: this factor of the database's size, plus bytes for WAL and temporary files.
@@ -117,9 +117,7 @@ class Scratch:
         """Restore the backup's files, and configure the recovery. Returns the seconds that this took.
 
         :raises CommandError: pgBackRest failed. ``stderr_tail`` has its own message.
-        :raises RefusedError: see :func:`demand_known_tablespaces`.
         """
-        demand_known_tablespaces(self.client, request.backup)
         # By default, do not use received WAL: the test must prove that the repository has all WAL.
         options = f"--stanza={self.client.stanza} --received={request.received or self.folder / 'none'}"
         if request.time is not None:
@@ -140,29 +138,9 @@ class Scratch:
             "restore",
             timeout=timeout,
         )
+        # A replayed CREATE TABLESPACE would link the copy to the files of another server. Now it ends the recovery.
+        (self.folder / TABLESPACE_LINKS).chmod(0o500)
         return done.seconds
-
-
-def demand_known_tablespaces(client: Client, backup: Backup) -> None:
-    """Protect a member on this host. pgBackRest moves only the backup's tablespaces into the copy.
-
-    :raises RefusedError: the copy could replay a CREATE TABLESPACE, and then write to the member's own files.
-    """
-    if not MEMBER.exists():
-        return
-    data_dir = Path(json.loads(MEMBER.read_text(encoding="utf-8"))["data_dir"])
-    with owned_files.as_user(client.user):
-        links = sorted(data_dir.glob("pg_tblspc/[0-9]*"))
-    if not links:
-        return
-    known = {str(one["oid"]) for one in details(client, backup.repo, backup.label).get("tablespace") or []}
-    if newer := [str(link) for link in links if link.name not in known]:
-        raise RefusedError(
-            f"a tablespace is newer than backup {backup.label}, so the copy could overwrite files of this member",
-            given=", ".join(newer),
-            next_step="choose a time after a backup that has this tablespace, or run the playbook restore_table or"
-            " verify with a resilience_verify_host that is not a member",
-        )
 
 
 def details(client: Client, repo: int, label: str) -> dict[str, t.Any]:
@@ -244,7 +222,7 @@ def made(
             well = True
         finally:
             if not (stays if well else keep):
-                shutil.rmtree(folder, ignore_errors=True)
+                _remove(folder)
 
 
 def configuration(host: str, stanza: str, repo: int, folder: Path) -> str:
@@ -284,7 +262,7 @@ def clean(root: Path) -> list[str]:
     if left:
         _end_all(str(root / PREFIX))
     for folder in left:
-        shutil.rmtree(folder, ignore_errors=True)
+        _remove(folder)
     return [folder.name for folder in left]
 
 
@@ -296,6 +274,12 @@ def histories(client: Client, repo: int) -> dict[str, str]:
     folder = f"archive/{client.stanza}/{archive.name}"
     names = [name for name in client.files(repo, folder, recurse=False) if name.endswith(".history")]
     return {name: client.read(repo, f"{folder}/{name}") for name in sorted(names)}
+
+
+def _remove(folder: Path) -> None:
+    with contextlib.suppress(OSError):
+        (folder / TABLESPACE_LINKS).chmod(0o700)
+    shutil.rmtree(folder, ignore_errors=True)
 
 
 def _end_all(words: str) -> None:

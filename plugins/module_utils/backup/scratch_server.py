@@ -93,6 +93,7 @@ SELECT format('GRANT EXECUTE ON FUNCTION %s TO {READER["name"]}', objid::regproc
 #: A login that PostgreSQL refuses after its recovery. Waiting does not help then.
 REFUSED = re.compile(r'FATAL: +((?:database locale|database "|role ").*)')
 CONNECTABLE = "SELECT json_agg(datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
+NEW_TABLESPACE = "a tablespace is newer than the backup, so the copy needs a later backup"
 
 
 class RecoveryDied(UnknownError):
@@ -156,7 +157,8 @@ class Server:
 def last_words(log: str) -> list[str]:
     """Return the log lines that explain a failed recovery: the last one of restore_wal.py, and PostgreSQL's own."""
     guard = [line for line in log.splitlines() if line.startswith("restore_wal:")]
-    return [*guard[-1:], *fatal_lines(log)]
+    tablespace = [NEW_TABLESPACE] if "for Tablespace/CREATE" in log else []
+    return [*tablespace, *guard[-1:], *fatal_lines(log)]
 
 
 @contextlib.contextmanager

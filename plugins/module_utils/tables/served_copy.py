@@ -114,7 +114,7 @@ def serve(
 
     :param dry: only check whether this is possible.
     :raises InputError: this host, the directory or the hours are not allowed.
-    :raises RefusedError: a copy runs already, the disk is too small, or the backup lacks a tablespace.
+    :raises RefusedError: a copy runs already, or the disk is too small.
     """
     if not 0 < hours <= MOST_HOURS:
         raise InputError("the number of hours is out of range", given=hours, possible=f"above 0, up to {MOST_HOURS}")
@@ -134,7 +134,6 @@ def serve(
             _remove(run)
         client = points.client_of(place, member["stanza"], run)
         request, _segment = points.request(point, client)
-        scratch.demand_known_tablespaces(client, request.backup)
         found = {"label": point.set, "room": scratch.demand_room(place, request, "resilience_copy_host")}
         if dry:
             return found
@@ -142,8 +141,8 @@ def serve(
         try:
             _prepare(folder, place, password, run)
             with (
-                abandoned.watched(lambda: scratch.clean(place.root)),
                 scratch.made(place, member["stanza"], point.repo, run=run, stays=True) as copy,
+                abandoned.watched(lambda: scratch.clean(place.root)),
             ):
                 arguments = recovered(copy, request, password, Deadline(timeout))
             until = _start(place, arguments, f"Copy of {member['stanza']} at {request.time}", hours, run)

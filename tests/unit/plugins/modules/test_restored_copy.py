@@ -18,8 +18,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import points, served_copy
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, points, served_copy
 from ansible_collections.fraiseql.resilience.plugins.modules import restored_copy
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(real.REASON is not None, reason=real.REASON or "")]
@@ -36,13 +37,17 @@ SEARCH = """SELECT rolpassword FROM pg_authid WHERE rolname <> current_user;
 TABLE pg_user_mapping; TABLE pg_subscription; TABLE pg_statistic;"""
 
 
-def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes(monkeypatch: pytest.MonkeyPatch) -> None:
+def place_of(site: Site) -> tuple[scratch.Place, Client]:
+    guard = str(real.TOP / "roles/pgbackrest/files/restore_wal.py")
+    place = scratch.Place(str(site.cluster.bin), "postgres", site.root, str(site.cluster.conf), guard)
+    return place, points.client_of(place, real.STANZA, command.run)
+
+
+def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
     with real.real_cluster() as cluster:
         site = Site(cluster, f"CREATE TABLE items AS SELECT 7 AS n;\n\\connect - postgres\n{SECRETS}")
         site.damage("DROP TABLE items")
-        guard = str(real.TOP / "roles/pgbackrest/files/restore_wal.py")
-        place = scratch.Place(str(cluster.bin), "postgres", site.root, str(cluster.conf), guard)
-        client = points.client_of(place, real.STANZA, command.run)
+        place, client = place_of(site)
         request, _segment = points.request(points.Point(site.moment, 1, site.label, 1), client)
         with scratch.made(place, real.STANZA, 1, run=command.run, stays=True) as copy:
             arguments = served_copy.recovered(copy, request, "word", Deadline(120))
@@ -68,16 +73,34 @@ def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes(monkeypatch
             cluster.control(data, "stop", "--mode=immediate")
         assert scratch.histories(client, 1) == {}
 
-        cluster.as_owner("mkdir", f"{cluster.folder}/space")
-        cluster.sql(f"CREATE TABLESPACE space LOCATION '{cluster.folder}/space'")
-        monkeypatch.setattr(scratch, "MEMBER", cluster.folder / "member.json")
-        cluster.backup(1, "incr")
-        scratch.demand_known_tablespaces(client, client.info(1).backups_of(1)[-1])
-        # Verifications and restores of tables make their copies in the same way.
-        with scratch.made(place, real.STANZA, 1, run=command.run) as copy:
-            with pytest.raises(RefusedError, match="could overwrite files of this member"):
-                copy.restore(request, timeout=120)
-            assert list(copy.data.iterdir()) == []
+
+def test_a_copy_never_writes_to_a_tablespace_of_the_cluster() -> None:
+    with real.real_cluster() as cluster:
+        for name in ("dropped", "kept", "newer"):
+            cluster.as_owner("mkdir", f"{cluster.folder}/{name}")
+        for name in ("dropped", "kept"):
+            cluster.sql(f"CREATE TABLESPACE {name} LOCATION '{cluster.folder}/{name}'")
+        site = Site(cluster, "CREATE TABLE items ()")
+        place, client = place_of(site)
+
+        def recover(moment: str) -> None:
+            request, _segment = points.request(points.Point(moment, 1, site.label, 1), client)
+            with extraction.copied(request, place, client, Deadline(120)):
+                pass
+
+        cluster.sql("DROP TABLESPACE dropped")
+        site.damage("DROP TABLE items")
+        recover(site.moment)
+
+        cluster.sql(f"CREATE TABLESPACE newer LOCATION '{cluster.folder}/newer'")
+        cluster.sql("CREATE TABLE live TABLESPACE newer AS SELECT 1")
+        site.damage("\\connect postgres postgres\nINSERT INTO live VALUES (2); INSERT INTO live VALUES (3); CHECKPOINT")
+        file = cluster.folder / "data" / cluster.sql("SELECT pg_relation_filepath('live')")
+        before = file.read_bytes()
+        with pytest.raises(UnknownError, match="a tablespace is newer than the backup"):
+            recover(site.moment)
+        assert file.read_bytes() == before
+        assert not list(place.root.glob("restore-*"))
 
 
 @pytest.mark.parametrize(
