@@ -37,11 +37,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     abandoned,
+    creation_sql,
     facts,
     large_objects,
     points,
     rules,
-    sql,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
 
@@ -238,7 +238,7 @@ def _store(
 ) -> None:
     """Stream the table's rows into the repository."""
     _demand_room(order, table, server.scratch.place, definition["bytes"])
-    _stream(order, table, server, [f"--command={one}" for one in sql.rows_out(definition)], client, deadline)
+    _stream(order, table, server, [f"--command={one}" for one in creation_sql.rows_out(definition)], client, deadline)
 
 
 def _store_objects(

@@ -14,8 +14,8 @@ import typing as t
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.names_sql import REPLACED, RESTORED, others
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.sql import REPLACED, RESTORED, others
 
 #: A table as :func:`read` returns it.
 Definition = dict[str, t.Any]

@@ -11,7 +11,11 @@ import typing as t
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import facts, sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    creation_sql,
+    facts,
+    swap_sql,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
 
 COLUMNS = {"object": "oid", "place": "bigint", "data": "bytea"}
@@ -52,7 +56,7 @@ def referred(server: LocalServer, database: str, table: Definition, timeout: flo
     if not columns:
         return {"oids": [], "bytes": 0, "others": 0}
     argv = [*server.reader().psql(database), "-v", "ON_ERROR_STOP=1"]
-    argv += [f"--command={one}" for one in sql.rows_out({**table, "columns": columns})]
+    argv += [f"--command={one}" for one in creation_sql.rows_out({**table, "columns": columns})]
     values = server.run(argv, timeout=timeout, user=server.os_user).stdout.split()
     oids = json.dumps(sorted({int(one) for one in values if one.isdigit()}))
     found: dict[str, t.Any] = facts.ask(
@@ -66,7 +70,7 @@ def definition(table: Table, old: Definition) -> Definition:
     plain = {"required": True, "generated": "", "default": None, "collation": None, "settings": ()}
     return {
         **old,
-        **dict.fromkeys(("partitions", "constraints", *sql.NAMED), ()),
+        **dict.fromkeys(("partitions", "constraints", *swap_sql.NAMED), ()),
         **dict.fromkeys(("by", "access", "options")),
         "name": table_of(table).name,
         "columns": [{"name": name, "type": kind, **plain} for name, kind in COLUMNS.items()],

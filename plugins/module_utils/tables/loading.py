@@ -40,11 +40,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import target_time
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     abandoned,
+    comparison_sql,
+    creation_sql,
     extraction,
     facts,
     large_objects,
+    names_sql,
     rules,
-    sql,
+    swap_sql,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
 
@@ -164,15 +167,15 @@ def _demand_free_names(server: LocalServer, table: Table, definition: Definition
     :param definition: the table to restore, if it is known. Its partitions get new names, too.
     :raises RefusedError: a name belongs to something else.
     """
-    left = facts.read(server, table.database, table.schema, sql.beside(table.name))
+    left = facts.read(server, table.database, table.schema, names_sql.beside(table.name))
     taken = comment = None
     if left is not None and left["comment"] != rules.UNFINISHED:
         taken, comment = left["text"], left["comment"]
     if taken is None and definition is not None and definition["partitions"]:
         own = {(one["schema"], one["name"]) for one in left["partitions"]} if left is not None else set()
         known = set(facts.tables(server, table.database)) - {f"{schema}.{name}" for schema, name in own}
-        names = {f"{one['schema']}.{sql.beside(one['name'])}": one for one in definition["partitions"]}
-        taken = next((sql.restored_path(one) for name, one in names.items() if name in known), None)
+        names = {f"{one['schema']}.{names_sql.beside(one['name'])}": one for one in definition["partitions"]}
+        taken = next((names_sql.restored_path(one) for name, one in names.items() if name in known), None)
     if taken is not None:
         raise RefusedError(
             f"{taken} exists already in database {table.database}, and the restored table needs this name",
@@ -225,13 +228,15 @@ def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: R
     safe = rights["schemas"] if rights is not None and trusted else []
     schemas = [one for one in dict.fromkeys([owner, table.schema, "public"]) if one in safe]
     for one, left in wanted:
-        begun = sql.begun(one.definition, owner, schemas=schemas, published=published, replaces=left is not None)
-        ended = sql.ended(one.definition, published=published, linked=order.linked)
+        begun = creation_sql.begun(
+            one.definition, owner, schemas=schemas, published=published, replaces=left is not None
+        )
+        ended = creation_sql.ended(one.definition, published=published, linked=order.linked)
         restored, complaints = _created(one, server, owner, client, f"{begun}\0{ended}\0", left)
     # Clients may have changed the present table during the load.
     present = facts.read(server, table.database, table.schema, table.name)
     rules.demand_printable([old, restored, present])
-    failed = sql.failed(old, complaints, linked=order.linked)
+    failed = creation_sql.failed(old, complaints, linked=order.linked)
     if others := order.objects["others"]:
         failed["large objects"] = (
             f"{others} of them did not belong to {old['owner']}. To read them, use the playbook restore_copy"
@@ -246,7 +251,7 @@ def _created(
     table = order.table
     with _login(server, owner) as login:
         done = login.pipe(order, client, script)
-    restored = facts.read(server, table.database, table.schema, sql.beside(table.name))
+    restored = facts.read(server, table.database, table.schema, names_sql.beside(table.name))
     # After a failed load, the table of the unfinished run is still there, with the rows of another time.
     if restored is None or (left is not None and restored["created_by"] == left["created_by"]):
         raise UnknownError(f"the rows of {table} could not be loaded: {done.stderr.strip()[-500:]}")
@@ -255,10 +260,10 @@ def _created(
 
 def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> bool:
     """Mark the restored table as complete, so that the next run keeps it. Returns whether this changed the mark."""
-    restored = facts.read(server, table.database, table.schema, sql.beside(table.name))
+    restored = facts.read(server, table.database, table.schema, names_sql.beside(table.name))
     if restored is None:
         raise InputError(
-            f"the restored copy of {table} does not exist", given=sql.beside(table.name),
+            f"the restored copy of {table} does not exist", given=names_sql.beside(table.name),
             next_step="restore the table first, with state=extracted and state=loaded",
         )  # fmt: skip
     if restored["comment"] != rules.UNFINISHED:
@@ -266,7 +271,7 @@ def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> 
     if dry:
         return True
     pages = large_objects.table_of(table)
-    if facts.read(server, pages.database, pages.schema, sql.beside(pages.name)) is not None:
+    if facts.read(server, pages.database, pages.schema, names_sql.beside(pages.name)) is not None:
         keep(server, pages, time)
     comment = f"{table.schema}.{table.name} as it was at {time}, restored by fraiseql.resilience"
     with (
@@ -363,19 +368,19 @@ def _answer(
     own = [restored["text"]]
     comparison, why = None, "the table does not exist any more"
     if present is not None:
-        guard = sql.guarded(own, [present["text"]], trusted=trusted)
+        guard = comparison_sql.guarded(own, [present["text"]], trusted=trusted)
         if present["owner"] == restored["owner"]:
-            guard = sql.guarded([*own, present["text"]], [], trusted=trusted)
-        comparison, why = _counted(order, server, owner, guard + sql.compared(restored, present))
+            guard = comparison_sql.guarded([*own, present["text"]], [], trusted=trusted)
+        comparison, why = _counted(order, server, owner, guard + comparison_sql.compared(restored, present))
     broken = {}
     for one in order.definition["constraints"]:
         if one["type"] == "f" and not one["self"]:
-            guard = sql.guarded(own, [one["references"]], trusted=trusted)
-            found, reason = _counted(order, server, owner, guard + sql.broken(restored, one))
+            guard = comparison_sql.guarded(own, [one["references"]], trusted=trusted)
+            found, reason = _counted(order, server, owner, guard + comparison_sql.broken(restored, one))
             broken[one["name"]] = found or {"rows": None, "reason": reason}
-    blocked = sql.blocking(order.definition, present)
-    merge = {} if present is None else sql.merged(restored, present)
-    pages = sql.restored_path(order.pages.definition) if order.pages else None
+    blocked = swap_sql.blocking(order.definition, present)
+    merge = {} if present is None else comparison_sql.merged(restored, present)
+    pages = names_sql.restored_path(order.pages.definition) if order.pages else None
     written = [large_objects.WRITTEN.format(pages=pages)] if pages else []
     if pages:
         merge["bring large objects back"] = "\n".join(["BEGIN;", *written, "COMMIT;"])
@@ -387,8 +392,8 @@ def _answer(
         "blocks_swap": blocked,
         "large_objects": pages,
         "merge": merge,
-        "swap": None if blocked else sql.swapped(order.definition, restored, present, written),
-        "not_kept": [] if blocked else sql.not_kept(order.definition, restored, present),
+        "swap": None if blocked else swap_sql.swapped(order.definition, restored, present, written),
+        "not_kept": [] if blocked else swap_sql.not_kept(order.definition, restored, present),
     }
 
 

@@ -28,7 +28,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules, sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    comparison_sql,
+    extraction,
+    facts,
+    loading,
+    rules,
+    swap_sql,
+)
 
 pytestmark = [
     pytest.mark.slow,
@@ -489,7 +496,7 @@ def test_no_delete_is_advised_that_cascades_through_the_parent_of_a_partition(si
         site.ask(script)
         found = facts.read(server, "shop", "public", "lot_1")
         assert found is not None
-        assert ("replace all rows" in sql.merged(found, found)) == advised
+        assert ("replace all rows" in comparison_sql.merged(found, found)) == advised
 
 
 def test_control_characters_are_refused(site: Site) -> None:
@@ -515,7 +522,7 @@ def test_a_replaced_table_neither_blocks_a_delete_nor_loses_rows(site: Site) -> 
     )
     restored, present = (facts.read(server, "shop", "public", name) for name in ("pet_restored", "pet"))
     assert old and restored
-    site.ask(sql.swapped(old, restored, present))
+    site.ask(swap_sql.swapped(old, restored, present))
     assert site.ask("DELETE FROM home; TABLE pet_replaced") == "1|1"
-    site.ask("".join(sql.not_kept(old, restored, present)))
+    site.ask("".join(swap_sql.not_kept(old, restored, present)))
     assert site.ask("SELECT count(*) FROM pg_constraint WHERE conrelid = 'pet'::regclass") == "2"

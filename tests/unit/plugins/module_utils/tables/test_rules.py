@@ -10,7 +10,10 @@ import typing as t
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import rules, sql
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    names_sql,
+    rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
 
 INVOICES = Table("shop", "public", "invoices")
@@ -85,13 +88,13 @@ def test_an_unknown_table_is_refused(exists: bool, listings: t.Any, later: bool,
 
 
 def test_a_long_name_stays_unique_and_complete_characters_remain() -> None:
-    names = [sql.beside("ü" * 30 + end) for end in ("a", "b")]
+    names = [names_sql.beside("ü" * 30 + end) for end in ("a", "b")]
     assert len(set(names)) == 2
     assert all(len(name.encode()) <= 63 and name.endswith("_restored") for name in names)
 
 
 def test_names_have_quotes_only_if_necessary() -> None:
-    assert [sql.quoted(name) for name in ("a_1", "order", "A", 'a"b')] == ["a_1", '"order"', '"A"', '"a""b"']
+    assert [names_sql.quoted(name) for name in ("a_1", "order", "A", 'a"b')] == ["a_1", '"order"', '"A"', '"a""b"']
 
 
 def test_psql_does_not_run_all_sql_for_the_user() -> None:

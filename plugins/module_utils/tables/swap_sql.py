@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""SQL that replaces the current table with the restored one, and gives all parts their names back. Pure."""
+
+from __future__ import annotations
+
+import typing as t
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.creation_sql import unchecked
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.names_sql import REPLACED, beside, path, quoted
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition
+
+#: What gets its own name back with a swap, and SQL's word for it. Constraints are renamed with their table.
+NAMED = {"indexes": "INDEX", "sequences": "SEQUENCE", "statistics": "STATISTICS"}
+
+
+def blocking(old: Definition, present: Definition | None) -> list[str]:
+    """What would stay with the present table after a swap, or would be lost."""
+    if present is None:
+        return []
+    then = {(one["text"], one["bound"]) for one in old["partitions"]}
+    lost = [one for one in present["partitions"] if not one["plain"] or (one["text"], one["bound"]) not in then]
+    return [*present["dependents"], *(f"partition {one['text']}" for one in lost)]
+
+
+def swapped(old: Definition, restored: Definition, present: Definition | None, more: t.Sequence[str] = ()) -> str:
+    """SQL for the user that gives the restored table the place of the present one, with all names and properties.
+
+    :param old: the table as it was at the target.
+    :param more: SQL for the same transaction.
+    """
+    lines = ["BEGIN;", "SET LOCAL lock_timeout = '5s';", *more, *(_put_aside(present) if present is not None else [])]
+    lines.append(f"ALTER TABLE {restored['text']} RENAME TO {quoted(old['name'])};")
+    lines += _partitions_named(old, restored)
+    there = _names(restored)
+    for one in old["constraints"]:
+        if beside(one["name"]) in there:
+            changed = f"RENAME CONSTRAINT {quoted(beside(one['name']))} TO {quoted(one['name'])}"
+        elif one["type"] == "f" and not one["inherited"]:
+            changed = f"ADD CONSTRAINT {quoted(one['name'])} {unchecked(old, one['definition'])}"
+        else:
+            continue
+        lines.append(f"ALTER TABLE {old['text']} {changed};")
+    for kind, word in NAMED.items():
+        names = [one["name"] for one in old[kind] if beside(one["name"]) in there]
+        lines += [_renamed(word, old["schema"], beside(name), name) for name in names]
+    around = present or old
+    if restored["owner"] != around["owner"]:
+        lines += [f"ALTER TABLE {one['text']} OWNER TO {quoted(around['owner'])};" for one in [old, *old["partitions"]]]
+    lines += [_joined(one) for one in around["family"]]
+    lines.append(f"COMMENT ON TABLE {old['text']} IS NULL;")
+    lines += [f"{statement};" for statement in _kept(old, restored, present)]
+    before = {one["column"]: one for one in around["sequences"]}
+    for one in old["sequences"]:
+        if beside(one["name"]) in there and one["column"] in before:
+            lines += _continued(path(old["schema"], one["name"]), before[one["column"]], replaced=present is not None)
+    for one in around["referenced_by"]:
+        name, definition = quoted(one["name"]), unchecked(one, one["definition"])
+        # Tables that were dropped together return one after the other.
+        changed = f"{one['text']} DROP CONSTRAINT {name}," if present is not None else f"IF EXISTS {one['text']}"
+        lines.append(f"ALTER TABLE {changed} ADD CONSTRAINT {name} {definition};")
+    return "\n".join([*lines, "COMMIT;"])
+
+
+def _partitions_named(old: Definition, restored: Definition) -> t.Iterator[str]:
+    """SQL that gives the restored partitions and their indexes their old names."""
+    made = {(one["schema"], one["name"]): one["indexes"] for one in restored["partitions"]}
+    for one in old["partitions"]:
+        yield _renamed("TABLE", one["schema"], beside(one["name"]), one["name"])
+        indexes = made.get((one["schema"], beside(one["name"])), {})
+        for top, name in one["indexes"].items():
+            if beside(top) in indexes:
+                yield _renamed("INDEX", one["schema"], indexes[beside(top)], name)
+
+
+def _joined(link: t.Mapping[str, t.Any]) -> str:
+    """SQL that makes a table a partition or a child again. The other table may have been dropped, too."""
+    if link["bound"] is not None:
+        return f"ALTER TABLE IF EXISTS {link['parent']} ATTACH PARTITION {link['child']} {link['bound']};"
+    return f"ALTER TABLE IF EXISTS {link['child']} INHERIT {link['parent']};"
+
+
+def _put_aside(present: Definition) -> t.Iterator[str]:
+    """SQL that gives the present table and its parts other names. Constraints without an index may keep theirs."""
+    for link in present["family"]:
+        if link["bound"] is not None:
+            yield f"ALTER TABLE {link['parent']} DETACH PARTITION {link['child']};"
+        else:
+            yield f"ALTER TABLE {link['child']} NO INHERIT {link['parent']};"
+    # Otherwise, a client's DELETE in another table would fail because of the replaced rows, or would delete them.
+    for one in present["constraints"]:
+        if one["type"] == "f" and not one["self"]:
+            yield f"ALTER TABLE {present['text']} DROP CONSTRAINT IF EXISTS {quoted(one['name'])};"
+    for one in present["partitions"]:
+        yield _renamed("TABLE", one["schema"], one["name"], beside(one["name"], REPLACED))
+        yield from (_renamed("INDEX", one["schema"], name, beside(name, REPLACED)) for name in one["indexes"].values())
+    yield f"ALTER TABLE {present['text']} RENAME TO {quoted(beside(present['name'], REPLACED))};"
+    keys = [one for one in present["constraints"] if one["type"] in ("p", "u", "x")]
+    for word, own in [("INDEX", keys), *((word, present[kind]) for kind, word in NAMED.items())]:
+        for one in own:
+            schema = one.get("schema", present["schema"])
+            yield _renamed(word, schema, one["name"], beside(one["name"], REPLACED))
+
+
+def not_kept(old: Definition, restored: Definition, present: Definition | None) -> list[str]:
+    """What the table has or had, and does not get with :func:`swapped`: SQL, or names of objects."""
+    kept = _kept(old, restored, present)
+    listed = [
+        f"{sql};" for one in (present, old) if one is not None for _needs, sql in one["attached"] if sql not in kept
+    ]
+    listed += [f"{sql};" for sql in (present or old)["moved"]]
+    keys = [{**one, "text": old["text"], "by": old["by"]} for one in old["constraints"] if one["type"] == "f"]
+    listed += [
+        f"ALTER TABLE {one['text']} VALIDATE CONSTRAINT {quoted(one['name'])};"
+        for one in [*keys, *(present or old)["referenced_by"]]
+        if unchecked(one, one["definition"]) != one["definition"]
+    ]
+    listed += [
+        f"ALTER TABLE {old['text']} ADD CONSTRAINT {quoted(one['name'])} {one['definition']};"
+        for one in (present or old)["constraints"]
+        if one["type"] == "f" and not one["inherited"] and one["name"] not in _names(old)
+    ]
+    listed += old["dependents"] if present is None else []
+    listed += [
+        f"objects and settings specific to partition {one['text']}" for one in old["partitions"] if not one["plain"]
+    ]
+    return list(dict.fromkeys(listed))
+
+
+def _kept(old: Definition, restored: Definition, present: Definition | None) -> list[str]:
+    """Statements for the privileges, triggers and other properties that the restored table gets with a swap."""
+    there = _names(restored)
+    names = {name for name in _names(old) if beside(name) in there} | {column["name"] for column in old["columns"]}
+    return [sql for needs, sql in (present or old)["attached"] if needs is None or needs in names]
+
+
+def _names(table: Definition) -> set[str]:
+    return {one["name"] for kind in ("constraints", "partitions", *NAMED) for one in table[kind]}
+
+
+def _continued(sequence: str, before: t.Mapping[str, t.Any], *, replaced: bool) -> t.Iterator[str]:
+    """SQL that gives a restored sequence the grants and the numbers of the one ``before``.
+
+    :param replaced: that sequence still exists. Other tables may contain its latest numbers, so new rows get others.
+    """
+    # A role that may insert rows needs the sequence of a serial column, too.
+    for privilege, role in before["grants"]:
+        yield f"GRANT {privilege} ON SEQUENCE {sequence} TO {role};"
+    if replaced:
+        last = f"(SELECT last_value FROM {path(before['schema'], beside(before['name'], REPLACED))})"
+        furthest = "greatest" if before["step"] > 0 else "least"
+        yield f"SELECT setval({literal(sequence)}, {furthest}(last_value, {last})) FROM {sequence};"
+
+
+def _renamed(word: str, schema: str, old: str, new: str) -> str:
+    return f"ALTER {word} {path(schema, old)} RENAME TO {quoted(new)};"
