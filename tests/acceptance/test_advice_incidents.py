@@ -10,9 +10,10 @@ import typing as t
 from pathlib import Path
 
 import pytest
-from advice_faults import both, changed, in_inventory, locked_out, service_stopped
+from advice_faults import both, changed, locked_out, service_stopped
 from following import Case, Record, Scene, command, follow, followed, nothing, places, play, provoked, staged
 from lab_hosts import Lab
+from outside import receiver
 
 INCIDENT = "incident"
 FOLDER = "/var/lib/fraiseql-resilience-incidents"
@@ -42,10 +43,8 @@ OPEN = {"incident_state": "opened", "severity": "sev2", "incident_summary": "Ord
 
 @contextlib.contextmanager
 def phones_down(scene: Scene) -> t.Iterator[None]:
-    """The push server is stopped. It is the only receiver, because the lab's webhook needs a test that listens."""
-    phones = [one for one in scene.lab.variable(scene.observer, "monitoring_receivers") if one["kind"] == "ntfy"]
-    receivers = in_inventory(monitoring_receivers=phones[:1], monitoring_watchdog_url=f"{phones[0]['url']}-watchdog")
-    scene.end.enter_context(receivers(scene))
+    """The push server is stopped. The lab's webhook answers."""
+    scene.end.enter_context(receiver(scene.lab))
     with service_stopped("store-b", "ntfy")(scene):
         yield
 

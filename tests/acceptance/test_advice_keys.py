@@ -8,8 +8,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import renewal
-from advice_faults import changed, stopped
-from following import Record, Scene, command, follow, places, play, provoked, staged
+from advice_faults import changed, person, stopped
+from following import Fault, Record, Scene, follow, places, play, provoked, staged
 from lab_hosts import Lab, eventually
 
 ROTATE = "rotate_repository_key"
@@ -37,6 +37,16 @@ def lose_wal(scene: Scene) -> None:
     scene.said("repository", f"mv {path} /root/{path.name}")
 
 
+def archive_hidden(scene: Scene, condition: str) -> Fault:
+    """The present repository 1 lacks its WAL as soon as the shell's condition is true."""
+    path = scene.said("repository", "sed -n 's/^repo1-path=//p' /etc/pgbackrest.conf").split()[0]
+    return person(
+        "repository",
+        f"until {condition}; do sleep 0.1; done; mkdir /var/lib/advice; mv {path}/archive/lab/*/0*/ /var/lib/advice",
+        f"cp -a /var/lib/advice/* {path}/archive/lab/*/ && rm -r /var/lib/advice",
+    )
+
+
 def test_advice_leads_to_a_new_encryption_key(lab: Lab, tmp_path: Path, record_property: Record) -> None:
     with staged(lab, tmp_path) as scene, renewal.planned(lab) as key:
         with stopped("near")(scene):
@@ -46,10 +56,10 @@ def test_advice_leads_to_a_new_encryption_key(lab: Lab, tmp_path: Path, record_p
         advised += provoked(scene, play(ROTATE, around=DISK_FULL))
         lose_wal(scene)
         found = provoked(scene, play("site", ROTATE))
-        # The rotation asks for a full backup in each repository first, and then has to be run again.
+        # The rotation asks for a full backup first, and then has to be run again.
         advised += found + follow(scene, found[-1].command)
-        for _repository in range(2):
-            if renewal.serving(lab) != key.generation:
-                advised += follow(scene, command(scene, play(ROTATE)))
+        for moment in ("pgrep -f 'type=ful[l]'", f"grep -q 'Serves generation {key.generation}' /etc/pgbackrest.conf"):
+            advised += provoked(scene, play(ROTATE, around=archive_hidden(scene, moment)))
+        advised += follow(scene, advised[-1].command)
         assert renewal.serving(lab) == key.generation
         record_property("advice", places(advised))

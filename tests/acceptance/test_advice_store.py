@@ -22,7 +22,7 @@ from lab_hosts import Lab
 
 
 def writer(scene: Scene) -> t.Callable[[], object]:
-    """Return a function that overwrites an object beside the repository, with the cluster's access key."""
+    """Return a function that overwrites some objects beside the repository, with the cluster's access key."""
 
     def variable(name: str) -> str:
         return str(scene.lab.variable(scene.repository, name))
@@ -33,8 +33,10 @@ def writer(scene: Scene) -> t.Callable[[], object]:
         aws_access_key_id=scene.lab.secrets["resilience_s3_key"],
         aws_secret_access_key=scene.lab.secrets["resilience_s3_key_secret"],
     )  # fmt: skip
-    place = {"Bucket": variable("pgbackrest_s3_bucket"), "Key": f"{scene.path}/advice-object"}
-    return lambda: client.put_object(**place, Body=uuid.uuid4().bytes)
+    bucket = variable("pgbackrest_s3_bucket")
+    # So many that an attacker overwrites the first ones while the last ones are restored.
+    keys = [f"{scene.path}/advice-{number}" for number in range(40)]
+    return lambda: [client.put_object(Bucket=bucket, Key=key, Body=uuid.uuid4().bytes) for key in keys]
 
 
 @contextlib.contextmanager
@@ -59,12 +61,12 @@ def attacker_at_work(scene: Scene) -> t.Iterator[None]:
             write()
 
     with ThreadPoolExecutor() as pool:
-        for _client in range(4):
-            pool.submit(attack)
+        attacking = pool.submit(attack)
         try:
             yield
         finally:
             over.set()
+            attacking.result()
 
 
 @contextlib.contextmanager
