@@ -50,6 +50,8 @@ from witness import Witness  # noqa: E402
 RUN_SECONDS = 900
 #: A host has this file until it has kept or undone a configuration change.
 ARMED = "/var/lib/fraiseql-resilience-configuration/armed.json"
+#: Shorter than usual, because each kill of a configuration change waits for it.
+DEADLINE_SECONDS = 45
 #: Message of an operation that succeeded but could not be measured, for example on a machine that stood still.
 UNDECIDED = "(verdict unknown)"
 
@@ -125,7 +127,11 @@ def describe_next_key(bench: Bench) -> list[str]:
 def other_setting(bench: Bench) -> list[str]:
     """Each second round leads back to the lab's own settings."""
     usual = bench.lab.value(bench.lab.primary, "SHOW work_mem") == "4MB"
-    return ["-e", json.dumps({"postgresql_settings": {"work_mem": "5MB"} if usual else {}})]
+    settings = {"work_mem": "5MB"} if usual else {}
+    return [
+        "-e",
+        json.dumps({"postgresql_settings": settings, "resilience_configure_deadline_seconds": DEADLINE_SECONDS}),
+    ]
 
 
 def between_configurations(lab: Lab) -> list[str]:

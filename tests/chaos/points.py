@@ -23,11 +23,12 @@ WHERE = "each by name in [chaos.json](chaos.json)"
 
 @dataclass(frozen=True)
 class Task:
-    """A task of an undisturbed run. ``changed``: it changed at least one host."""
+    """A task of an undisturbed run. ``changed``: it changed at least one host. ``dry``: in check mode."""
 
     name: str
     changed: bool
     seconds: float
+    dry: bool = False
 
 
 @dataclass(frozen=True)
@@ -56,9 +57,14 @@ def read_tasks(path: Path) -> list[Task]:
 def distinct(tasks: t.Sequence[Task]) -> list[int]:
     """Return the numbers of the tasks after which a kill can leave a new state.
 
-    A task that changed nothing leaves the same state as the task before, unless it took long.
+    A task that changed nothing leaves the same state as the task before, unless it took long. So does a task in
+    check mode.
     """
-    found = [number for number, task in enumerate(tasks, start=1) if task.changed or task.seconds >= MAY_GO_ON_SECONDS]
+    found = [
+        number
+        for number, task in enumerate(tasks, start=1)
+        if not task.dry and (task.changed or task.seconds >= MAY_GO_ON_SECONDS)
+    ]
     return sorted({1, *found, len(tasks)})
 
 

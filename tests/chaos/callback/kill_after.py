@@ -4,7 +4,7 @@
 """Callback that kills its own run with SIGKILL, at the first result of the n-th task.
 
 CHAOS_KILL_AFTER is this number; without it, nothing is killed. The file CHAOS_TASKS gets each task's name, whether it
-changed anything, and its duration. The run must lead its own process group.
+changed anything or ran in check mode, and its duration. The run must lead its own process group.
 """
 
 from __future__ import annotations
@@ -45,7 +45,9 @@ class CallbackModule(CallbackBase):
     def _ended(self, result: t.Any) -> None:
         task, now = result._task, time.monotonic()
         first = task._uuid not in self.seen
-        record = self.seen.setdefault(task._uuid, {"name": task.get_name(), "changed": False})
+        record = self.seen.setdefault(
+            task._uuid, {"name": task.get_name(), "changed": False, "dry": task.check_mode is True}
+        )
         record["changed"] = record["changed"] or bool(result._result.get("changed"))
         record["seconds"] = round(now - self.begun.get(task._uuid, now), 3)
         Path(os.environ["CHAOS_TASKS"]).write_text(json.dumps(list(self.seen.values())), encoding="utf-8")
