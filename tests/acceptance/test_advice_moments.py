@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -19,7 +20,7 @@ from rounds import Bench
 #: Lets psql wait before the last statement for a marker, until the file is removed.
 SLOW_PSQL = r"""#!/bin/sh
 case "$*" in *name=advice*) ;; *) exec /usr/bin/psql "$@" ;; esac
-sed '/^SELECT host(inet_server_addr/i \\! touch /tmp/advice; while test -e /tmp/advice; do sleep 0.2; done' |
+sed 's|^SELECT host(inet_server_addr|\\! touch /tmp/advice; while test -e /tmp/advice; do sleep 0.2; done\n&|' |
   /usr/bin/psql "$@"
 """
 #: openssl runs as root, and pgBackRest does not. So WAL still reaches the store.
@@ -67,18 +68,22 @@ def timeline_unseen(scene: Scene) -> t.ContextManager[None]:
     )(scene)
 
 
-def readers_waiting(scene: Scene) -> t.ContextManager[None]:
+@contextlib.contextmanager
+def readers_waiting(scene: Scene) -> t.Iterator[None]:
     """Clients fill a pool for readers, and the standbys do not answer. As a stand-in, the pool uses the primary."""
     ini, reload = "/etc/pgbouncer/pgbouncer.ini", "systemctl reload pgbouncer"
     [gateway] = scene.lab.group("gateways")
     pool = r"s/^[*] *=\(.*\)/&\nresilience_readonly =\1 dbname=resilience pool_size=1/"
     words = f"{Bench(scene.lab, scene.folder).gateway()} dbname=resilience_readonly"
-    return both(
+    with both(
         changed(gateway, f"sed -i.advice '{pool}' {ini}; {reload}", f"mv {ini}.advice {ini}; {reload}"),
-        person("observer", f"while sleep 5; do psql -d '{words}' -c 'SELECT pg_sleep(20)' & done"),
+        person("observer", f"while sleep 2; do psql -d '{words}' -c 'SELECT pg_sleep(20)' & done"),
         frozen("near"),
         frozen("far"),
-    )(scene)
+    )(scene):
+        health = f"curl -s http://{gateway}:8008/healthz"
+        assert eventually(lambda: re.search("[5-9] clients wait for", scene.said("observer", health)), seconds=120)
+        yield
 
 
 CASES = (
