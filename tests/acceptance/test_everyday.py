@@ -74,8 +74,9 @@ def test_a_member_is_removed_and_a_standby_is_added(lab: Lab, bench: Bench, tmp_
         smaller = lab.directory / "smaller.yml"
         smaller.write_text(re.sub(rf"(?m)^ +{gone}:.*\n", "", (lab.directory / "inventory.yml").read_text()))
         scene.end.callback(smaller.unlink)
-        played(bench, site, smaller.name)
+        lab.said(gone, "systemctl stop 'postgresql@*'")
         bench.lose_host(gone)
+        played(bench, site, smaller.name)
         for member in (scene.primary, scene.far):
             lab.said(member, drop.replace("pg_a2", slot))
             assert [slot] not in lab.sql(member, "SELECT slot_name FROM pg_replication_slots")
