@@ -30,7 +30,8 @@ run() {
   for pair in $LAB_HOSTS; do known+=(--add-host "$pair"); done
   # NET_ADMIN lets root close connections of other processes, like on a real host. The network belongs to this container alone. If the
   # container does not start, it is removed, so that the next run creates it again.
-  podman run --detach --quiet --name "$container" --hostname "$host" --label "$label=$LAB" --systemd=always \
+  # In Podman's default cgroup, all hosts together get only the CPU time of one worker of Ansible. Commits then wait for seconds.
+  podman run --detach --quiet --name "$container" --hostname "$host" --label "$label=$LAB" --systemd=always --cgroup-parent / \
     --network "$LAB:ip=$address,mac=$mac" "${known[@]}" --shm-size 256m --security-opt label=disable \
     --cap-add "NET_ADMIN${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "$LAB_IMAGE" >/dev/null 8>&- || {
     podman rm --force --volumes --ignore "$container" >/dev/null
