@@ -17,6 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundl
 
 LIST = "resilience_evidence_allowed_signers"
 KEY = "resilience_evidence_key"
+NAME_SIGNERS = f"run this command again with -e {LIST}=<file>, a list of the keys that you trust"
 
 
 @dataclass(frozen=True)
@@ -24,10 +25,12 @@ class Trusted:
     """The keys whose signatures count.
 
     ``signers``: an allowed_signers file for ``ssh-keygen -Y verify``; if ``None``, ``missing`` says why.
+    ``temporary``: the file is removed when the run ends, so no advice may name it.
     """
 
     signers: Path | None
     missing: str = f"neither {LIST} nor {KEY} is set"
+    temporary: bool = False
 
 
 @dataclass(frozen=True)
@@ -60,17 +63,14 @@ def doubt(folder: Path, trusted: Trusted, run: Runner) -> Doubt | None:
             f"run the drill again with -e {KEY}=<private key>",
         )
     if trusted.signers is None:
-        return Doubt(
-            f"the signature cannot be verified: {trusted.missing}",
-            f"run this command again with -e {LIST}=<file>, a list of the keys that you trust",
-        )
+        return Doubt(f"the signature cannot be verified: {trusted.missing}", NAME_SIGNERS)
     problem = signature.verify(folder, trusted.signers, run)
     if problem:
-        return Doubt(
-            f"no trusted key signed the evidence ({problem})",
+        verify = (
             f"ssh-keygen -Y verify -f {shlex.quote(str(trusted.signers))} -I {signature.IDENTITY}"
-            f" -n {signature.NAMESPACE} -s {here}/{signature.SIGNATURE} < {here}/{signature.MANIFEST}",
+            f" -n {signature.NAMESPACE} -s {here}/{signature.SIGNATURE} < {here}/{signature.MANIFEST}"
         )
+        return Doubt(f"no trusted key signed the evidence ({problem})", NAME_SIGNERS if trusted.temporary else verify)
     sealed_as = _sealed_as(folder)
     if sealed_as not in (None, folder.name):
         return Doubt(

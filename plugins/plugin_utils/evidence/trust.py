@@ -54,4 +54,4 @@ def _by_key(key: Path) -> Trusted:
         return Trusted(None, f"{KEY}={key} cannot be read: {error}")
     path = current.of_run(f"signers-{os.getpid()}")
     write(path, signature.allowed(public).encode("utf-8"))
-    return Trusted(path)
+    return Trusted(path, temporary=True)
