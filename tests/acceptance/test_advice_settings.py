@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from advice_faults import changed, in_inventory, stopped
+from advice_faults import changed, stopped
 from following import Case, Fault, Record, Scene, command, follow, followed, healthy, places, play, staged, tasks
 from lab_hosts import Lab, eventually
 
@@ -90,7 +90,8 @@ def second_primary(scene: Scene) -> t.Iterator[None]:
 
 
 REPLICATION_CHECK = {"ansible.builtin.include_role": {"name": "fraiseql.resilience.replication", "tasks_from": "check"}}
-OTHER_NAME = in_inventory(resilience_postgresql_cluster_name="other")
+MARK = "${data/var?lib/etc}.half-made"
+HALF_MADE = changed("far", f"touch {MARK}", f"rm {MARK}")
 MINE = tasks("near", "", trial("armed", "advice"), trial("confirmed", "advice"))
 CASES = (
     Case(other_run("armed", "confirmed"), name="other_run_at_work", asks=(MINE,)),
@@ -101,7 +102,7 @@ CASES = (
         play("configure", configure_require_commit=True, ha_engine="patroni"),
     )),
     Case(changed("far", CHECKSUMS.format("--disable") + RESTART, CHECKSUMS.format("--enable") + RESTART),
-         name="checksums_off", asks=(play("configure", SITE, around=OTHER_NAME), play(SITE))),
+         name="checksums_off", asks=(play("configure", SITE, around=HALF_MADE), play(SITE))),
     Case(second_primary, asks=(play(SITE), tasks("members", "status", REPLICATION_CHECK))),
     Case(primary_larger, asks=(play("runbooks.replay_paused.respond", SITE),)),
 )  # fmt: skip
