@@ -25,11 +25,16 @@ def advice_followed(_bench: Bench) -> Samples:
     """
     rows = verdicts.read(TOP / verdicts.PLACE)
     followed = {place for row in rows if row["verdict"] == "passed" for place in row.get("advice", [])}
-    return {"advice_followed": len(followed & {one.place for one in all_advice()})}
+    return {"advice_followed": len(followed & advice_to_follow())}
 
 
 def all_advised(_bench: Bench) -> Samples:
-    return {"advice_followed": sum(one.kind == "state" and one.has_command for one in all_advice())}
+    return {"advice_followed": len(advice_to_follow())}
+
+
+def advice_to_follow() -> set[str]:
+    """Return the places of all advice about the state of a cluster that has a command."""
+    return {one.place for one in all_advice() if one.kind == "state" and one.has_command}
 
 
 def commands_worked(bench: Bench) -> Samples:
