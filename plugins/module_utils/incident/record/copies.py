@@ -29,7 +29,7 @@ def read(directory: Path, cluster: str) -> dict[str, str]:
     :raises RefusedError: a journal cannot be read.
     """
     found = sorted(directory.glob(f"*Z-{cluster}/{JOURNAL}"), reverse=True)[:NEWEST]
-    return {path.parent.name: owned_files.read(path) or "" for path in found}
+    return {path.parent.name: _journal(path) for path in found}
 
 
 def add(
@@ -46,12 +46,12 @@ def add(
             raise InputError("this cannot be the name of an incident or of its files", given=repr(name))
     folder = directory / incident
     if check_mode:
-        before = owned_files.read(folder / JOURNAL) or ""
+        before = _journal(folder / JOURNAL)
         return journal_rules.merged(before, journal) != before
     for path in (directory, folder, *(folder / name for name in files)):
         owned_files.make_directory(path, mode=0o700)
     with _alone(folder):
-        before = owned_files.read(folder / JOURNAL) or ""
+        before = _journal(folder / JOURNAL)
         after = journal_rules.merged(before, journal)
         texts = {folder / name / file: text for name, inside in files.items() for file, text in inside.items()}
         wanted = {path: text for path, text in texts.items() if owned_files.read(path) != text}
@@ -59,6 +59,11 @@ def add(
         for path, text in {**wanted, **({folder / JOURNAL: after} if after != before else {})}.items():
             owned_files.write(path, text, mode=0o600)
     return after != before or bool(wanted)
+
+
+def _journal(path: Path) -> str:
+    """A damaged byte must damage only its line, which the review then reports."""
+    return owned_files.read(path, errors="replace") or ""
 
 
 @contextlib.contextmanager

@@ -15,7 +15,7 @@ import typing as t
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import (
     copies,
     incident_rules,
@@ -109,6 +109,8 @@ class Desk:
                 self._add(name, journals.get(name, ""), entries, {})
         except ResilienceError as problem:
             error = problem
+        except Exception as problem:  # noqa: BLE001 - otherwise the other requests would report success
+            error = UnknownError(f"the alerts were not written to {self.directory}: {problem!r}")
         for message in together:
             message.done, message.error = True, error
 
