@@ -2,3 +2,5 @@
 bugfixes:
   - responder - let Alertmanager repeat all alerts of a write that failed with an unexpected error. Before, some of them were lost.
   - responder - a damaged byte in one journal no longer stops the response to all alerts.
+  - incident - write no all-clear and no time until resolved if the incident is closed while clients still cannot write.
+  - incident - accept later notes for an incident that was closed with ``resilience_incident_anyway``.

@@ -237,7 +237,8 @@ class _Work:
         # The hosts answered for the time until then. Later times would look like missing records.
         period = collected_rules.period(incident, self._given["end"] or self._now)
         sources = incident_review.sources(self._given, self._cluster, period, self._evidence, self._trust())
-        if sources.felt and sources.felt.now is State.DOWN and not self._given["anyway"]:
+        # The records of a closed incident end with its closing, so a repair cannot change them.
+        if incident.is_open and sources.felt and sources.felt.now is State.DOWN and not self._given["anyway"]:
             raise RefusedError(
                 f"clients still cannot write to {self._cluster}: the last test transaction failed",
                 next_step="repair the cluster first; the command below shows how. To close the incident anyway, run"

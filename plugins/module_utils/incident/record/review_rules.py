@@ -138,19 +138,24 @@ def moments(incident: Incident, sources: Sources) -> dict[str, Moment]:
     over = max((one.stretch.end for one in outages), default=None)
     served = sources.felt is not None and sources.felt.served
     mitigated = Moment(over, "clients can write again") if over and served else Moment(None, "not recorded")
-    burning = [one for one in alerts if one.end is None]
-    ended = max([one.end for one in alerts if one.end is not None] + [over or 0.0])
-    resolved = Moment(None, f"{burning[0]} still fires") if burning else Moment(ended or None, "the last alert ended")
-    if not ended and not burning:
-        resolved = Moment(None, "not recorded")
     found = {
         "began": Moment(*begun),
         "detected": Moment(*min(noticed)),
         "acknowledged": Moment(*min(taken, default=(None, "not recorded"))),
         "mitigated": mitigated,
-        "resolved": resolved,
+        "resolved": _resolved(alerts, sources.felt, mitigated),
     }
     return {**found, **{name: Moment(at, "a person noted this time") for name, at in said.items()}}
+
+
+def _resolved(alerts: Sequence[Alert], felt: Felt | None, mitigated: Moment) -> Moment:
+    """When all alerts had ended and clients could write."""
+    if burning := [one for one in alerts if one.end is None]:
+        return Moment(None, f"{burning[0]} still fires")
+    if felt is not None and felt.known and not felt.served:
+        return Moment(None, "clients still cannot write")
+    ends = [Moment(one.end, "the last alert ended") for one in alerts]
+    return max([mitigated, *ends], key=lambda one: one.at or 0.0)
 
 
 def _of_persons(incident: Incident) -> list[Entry]:

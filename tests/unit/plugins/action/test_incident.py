@@ -115,3 +115,13 @@ def test_closing_marks_an_incident_whose_alerts_a_drill_caused(
     journal = journal_rules.added("", [{**opened, **stamp}, {"kind": "alerts", "text": "", "alerts": alerts, **stamp}])
     done = checked(tmp_path, state="closed", journals=[{"20261219T031200Z-lab": journal}], **noted)
     assert incident_rules.told(done["incident"], journal_rules.read(done["journal"]).entries).drill is drill
+
+
+def test_there_is_no_all_clear_until_a_person_says_that_the_outage_is_over(tmp_path: Path) -> None:
+    opened = checked(tmp_path, **OPENED)
+    this = {"state": "closed", "incident": opened["incident"], "records": records("failed")}
+    closed = checked(tmp_path, **this, anyway=True, journals=[{opened["incident"]: opened["journal"]}])
+    assert (closed["messages"], closed["seconds"]["resolved"]) == ({}, None)
+    # The records until the closing show the outage for ever.
+    later = checked(tmp_path, **this, reached="mitigated", journals=[{opened["incident"]: closed["journal"]}])
+    assert later["messages"]["all_clear"].startswith("Resolved")
