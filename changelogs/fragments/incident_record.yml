@@ -4,3 +4,5 @@ bugfixes:
   - responder - a damaged byte in one journal no longer stops the response to all alerts.
   - incident - write no all-clear and no time until resolved if the incident is closed while clients still cannot write.
   - incident - accept later notes for an incident that was closed with ``resilience_incident_anyway``.
+  - incident - a late note no longer moves the end of the incident, which added later outages to its review.
+  - incident - an unrelated alert that fires all the time no longer counts as the detection of the fault.

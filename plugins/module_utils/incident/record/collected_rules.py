@@ -128,6 +128,10 @@ def of_fault(
 ) -> tuple[Sequence[Outage], Sequence[Alert]]:
     """The outages and alerts that belong to the incident's fault. Other faults may be older, or may last meanwhile."""
     outages: Sequence[Outage] = found.outages if found else ()
+    joined = {alert["name"] for entry in incident.entries for alert in entry.get("alerts", ())}
+    # An alert that fires before and after the whole period is about another fault.
+    first = period(incident, 0.0).begin + 1
+    alerts = [one for one in alerts if one.name in joined or one.begin > first or one.end is not None]
     if incident.began:
         return outages, alerts
     opened = seconds(incident.opened_at)
@@ -135,7 +139,6 @@ def of_fault(
     outages = [one for one in outages if one.stretch.end > opened - JUST_BEFORE] or outages[-1:]
     if outages:
         return outages, [one for one in alerts if one.begin > outages[0].stretch.begin - JUST_BEFORE]
-    joined = {alert["name"] for entry in incident.entries for alert in entry.get("alerts", ())}
     return outages, [one for one in alerts if one.name in joined] or alerts
 
 

@@ -103,7 +103,9 @@ def told(incident: str, entries: Sequence[Entry]) -> Incident:
         if kind == OPENED:
             known["opened_at"] = min(known.get("opened_at", entry["recorded_at"]), entry["recorded_at"])
         if kind == CLOSED:
-            known |= {"closed_at": entry["recorded_at"], "seconds": entry.get("seconds", {})}
+            # A late note closes the incident again. Its review must still end with the first closing.
+            known.setdefault("closed_at", entry["recorded_at"])
+            known["seconds"] = entry.get("seconds", {})
         if kind == "role":
             known["roles"][entry["role"]] = entry["person"]
         if kind == "reached":

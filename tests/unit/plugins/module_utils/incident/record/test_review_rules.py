@@ -219,3 +219,18 @@ def test_an_operation_has_its_source_and_the_time_of_its_evidence(name: str, sou
 def test_the_review_says_from_when_its_times_are_measured(sources: Sources) -> None:
     assert "from the start of the fault (the first test transaction failed)." in review(incident(), sources)
     assert "(not recorded, so the opening of the incident is used)." in review(incident(), Sources())
+
+
+@pytest.mark.parametrize("began", ["", instant(FAULT)])
+def test_an_alert_that_fires_all_the_time_has_not_detected_the_fault(began: str) -> None:
+    told = replace(incident(), began=began)
+    old = collected_rules.Alert("BackupOld", "sev3", "", collected_rules.period(told, NOW).begin, None)
+    assert rules.moments(told, Sources(alerts=[old])) == rules.moments(told, Sources(alerts=[]))
+
+
+def test_a_late_note_does_not_extend_the_reviewed_time() -> None:
+    closed = incident(closed=True)
+    again = {**closed.entries[-1], "recorded_at": instant(NOW + 86400), "seconds": {"detected": 7.0}}
+    later = incident_rules.told(closed.id, [*closed.entries, again])
+    assert collected_rules.period(later, NOW + 90000) == collected_rules.period(closed, NOW + 90000)
+    assert later.seconds == {"detected": 7.0}
