@@ -319,9 +319,8 @@ class _Work:
 
     def _hosts(self) -> list[str]:
         """Names that customers must not read: hosts of the inventory."""
-        public = {name.lower() for name in self._given["public_names"]}
         every = self._variables.get("groups", {}).get("all", ())
-        return [str(name) for name in every if str(name).lower() not in {*public, "localhost"}]
+        return message_rules.hidden(map(str, every), self._given["public_names"])
 
     def _trust(self) -> t.Any:
         return incident_review.trusted(self._variables, self._cluster, self._action._templar.template)

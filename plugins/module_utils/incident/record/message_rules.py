@@ -37,12 +37,22 @@ _BLANK = re.compile(
     r"\{[\w -]*\}|<[\w .-]+>|\[[A-Za-z][\w .-]*\]|_{3,}|\.{4,}|\?{2,}|\b(?:TODO|TBD|FIXME|XXX+)\b", re.ASCII
 )
 _ADDRESS = re.compile(
-    r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\w)|(?<![\w:])[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){3,7}(?![\w:])", re.IGNORECASE
+    r"(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\w)"
+    r"|(?<![\w:])(?:[0-9a-f]{0,4}(?::[0-9a-f]{0,4}){3,7}|[0-9a-f]{4}::[0-9a-f]{1,4})(?![\w:])",
+    re.IGNORECASE,
 )
 
 
 def blanks(text: str) -> list[str]:
     return list(dict.fromkeys(_BLANK.findall(text)))
+
+
+def hidden(hosts: Iterable[str], public: Iterable[str]) -> list[str]:
+    """The names that customers must not read. People also write the name of a host without its domain."""
+    allowed = {"localhost", *(name.lower() for name in public)}
+    whole = [name for name in hosts if name.lower() not in allowed]
+    short = [name.partition(".")[0] for name in whole if not _ADDRESS.fullmatch(name)]
+    return [name for name in dict.fromkeys([*whole, *short]) if name.lower() not in allowed]
 
 
 def internal_names(text: str, names: Iterable[str]) -> list[str]:

@@ -46,7 +46,7 @@ def test_a_typed_blank_is_refused(text: str) -> None:
     assert refused.value.next_variables == {"resilience_incident_impact": None}
 
 
-@pytest.mark.parametrize("name", ["pg-a1", "PG-A1", "db7.example.net", "10.0.3.4", "fd00:0:0:1::5"])
+@pytest.mark.parametrize("name", ["pg-a1", "PG-A1", "db7.example.net", "10.0.3.4", "fd00:0:0:1::5", "fd00::5"])
 def test_customers_read_no_internal_name(name: str) -> None:
     with pytest.raises(InputError, match="customers would read an internal name"):
         rules.check("impact", f"{name} is down.", HOSTS, outside=True)
@@ -82,3 +82,9 @@ def test_the_all_clear_needs_the_time_of_the_end() -> None:
     ready, _held = rules.messages(told(), ["all_clear"], {}, HOSTS, until="2026-12-19T03:51:00Z")
     assert ready["all_clear"].startswith("Resolved: No order can be saved.")
     assert "03:51 UTC on 19 December" in ready["all_clear"]
+
+
+def test_a_host_is_also_hidden_without_its_domain() -> None:
+    hosts = ["db7.example.net", "orders.example.net", "www.example.net", "10.0.3.4", "localhost"]
+    hidden = rules.hidden(hosts, ["Orders", "www.example.net"])
+    assert hidden == ["db7.example.net", "orders.example.net", "10.0.3.4", "db7"]
