@@ -7,3 +7,4 @@ bugfixes:
   - incident - a late note no longer moves the end of the incident, which added later outages to its review.
   - incident - an unrelated alert that fires all the time no longer counts as the detection of the fault.
   - incident - keep host names without their domain, and short IPv6 addresses, out of messages to customers.
+  - incident - show the command that writes the next message.

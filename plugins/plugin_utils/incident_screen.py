@@ -34,6 +34,8 @@ def overview(found: Sequence[Incident], cluster: str, now: float, command: Comma
     there = [one for one in found if one.is_open]
     lines = [line for one in there for line in _incident(one, now)]
     if there:
+        progress = {"resilience_incident_state": "noted", "resilience_incident_progress": "what is being done"}
+        lines += _next("Write the next message", command(**_id(there[0]), **progress))
         return [*lines, *_next("Add a note", command(**_id(there[0]), **_noted("what happened")))]
     lines = [f"{cluster}: no incident is open."]
     for name, (seconds, number) in review_rules.typical(found).items():

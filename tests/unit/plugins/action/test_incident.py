@@ -125,3 +125,11 @@ def test_there_is_no_all_clear_until_a_person_says_that_the_outage_is_over(tmp_p
     # The records until the closing show the outage for ever.
     later = checked(tmp_path, **this, reached="mitigated", journals=[{opened["incident"]: closed["journal"]}])
     assert later["messages"]["all_clear"].startswith("Resolved")
+
+
+def test_an_open_incident_shows_the_command_for_the_next_message(tmp_path: Path) -> None:
+    opened = checked(tmp_path, **OPENED)
+    journals = [{opened["incident"]: opened["journal"]}]
+    screen = checked(tmp_path, journals=journals)["screen"]
+    assert "resilience_incident_progress" in screen[screen.index("Write the next message:") + 1]
+    assert "colleagues" in checked(tmp_path, state="noted", progress="We restore", journals=journals)["messages"]
