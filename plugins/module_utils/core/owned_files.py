@@ -187,16 +187,15 @@ def opened(path: Path) -> t.Iterator[t.BinaryIO]:
         yield file
 
 
-def read(path: Path, *, errors: str = "strict") -> str | None:
+def read(path: Path) -> str | None:
     """The text of a file; None if the file does not exist.
 
-    :param errors: what happens to bytes that are not UTF-8, as in :func:`open`.
     :raises RefusedError: the file cannot be read.
     """
     with as_owner(path, reading=True), refusing(path, "read"):
         try:
             with opened(path) as file:
-                return io.TextIOWrapper(file, encoding="utf-8", errors=errors).read()
+                return io.TextIOWrapper(file, encoding="utf-8").read()
         except FileNotFoundError:
             return None
 

@@ -63,7 +63,10 @@ def add(
 
 def _journal(path: Path) -> str:
     """A damaged byte must damage only its line, which the review then reports."""
-    return owned_files.read(path, errors="replace") or ""
+    try:
+        return owned_files.read(path) or ""
+    except UnicodeDecodeError as error:
+        return error.object.decode("utf-8", errors="replace")
 
 
 @contextlib.contextmanager

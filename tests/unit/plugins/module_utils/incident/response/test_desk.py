@@ -44,7 +44,7 @@ def test_an_unexpected_error_fails_all_requests_that_are_written_together(
 def test_a_damaged_byte_in_a_journal_stops_no_alert(desk: Desk) -> None:
     desk.take(alerts("NoPrimary"))
     [file] = desk.directory.glob(f"*/{copies.JOURNAL}")
-    file.write_bytes(file.read_bytes() + b"\xff\n")
+    file.write_bytes(file.read_bytes() + b"\xff" * 100_000 + b"\n")
     desk.take(alerts("TransactionsFail"))
     [incident] = desk.incidents()
     assert known(incident).names == {"NoPrimary", "TransactionsFail"}
