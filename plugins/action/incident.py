@@ -143,14 +143,15 @@ class _Work:
         return {**answer, **({"warnings": self._problems} if self._problems else {})}
 
     def _continuity_plan(self) -> Mapping[str, t.Any]:
-        """The cluster's plan, or else one with all duties. A wrong plan must not stop the record of an incident."""
+        """The plan's messages, and its duties or else all. A wrong plan must not stop the record of an incident."""
         given = trust.variable(source.VARIABLE, self._variables, self._cluster, self._action._templar.template)
         path, plan = source.located(given, self._variables), dict[str, t.Any]()
         with contextlib.suppress(ResilienceError):
             plan = dict(source.read(path).plan)
         if not plan and (given or path.exists()):
             self._problems.append(f"{path} is not a valid continuity plan, so the deadlines of all laws are shown")
-        return plan if plan.get("cluster") == self._cluster else {"duties": duty_rules.LAWS, "messages": {}}
+        own = plan if plan.get("cluster") == self._cluster else {}
+        return {"duties": own.get("duties") or duty_rules.LAWS, "messages": own.get("messages", {})}
 
     def _duties(self, incident: Incident) -> list[str]:
         return incident_screen.duties(incident, self._plan["duties"], self._now, self._command)

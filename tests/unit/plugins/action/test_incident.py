@@ -21,6 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.action import incident
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import incident_rules, journal_rules
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity import source
 
 OPENED = {"state": "opened", "cluster": "lab", "severity": "sev1", "summary": "no order can be saved"}
 
@@ -115,3 +116,12 @@ def test_closing_marks_an_incident_whose_alerts_a_drill_caused(
     journal = journal_rules.added("", [{**opened, **stamp}, {"kind": "alerts", "text": "", "alerts": alerts, **stamp}])
     done = checked(tmp_path, state="closed", journals=[{"20261219T031200Z-lab": journal}], **noted)
     assert incident_rules.told(done["incident"], journal_rules.read(done["journal"]).entries).drill is drill
+
+
+def test_a_plan_without_duties_hides_no_deadline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    plan = source.read(source.EXAMPLE).plan
+    (tmp_path / source.NAME).write_text(json.dumps({**plan, "cluster": "lab", "duties": {}}))
+    monkeypatch.chdir(tmp_path)
+    result = checked(tmp_path, **OPENED, decided=["personal_data"])
+    assert "warnings" not in result
+    assert "GDPR notification (Art. 33(1)): due by" in "\n".join(result["screen"])
