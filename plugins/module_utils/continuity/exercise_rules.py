@@ -84,6 +84,9 @@ def tabletop_report(book: Runbook, record: Record, today: str) -> dict[str, t.An
             wrong.append(
                 f"follow-up item {place} needs an action, an owner, and a date that is not before the exercise"
             )
+        elif item["action"] in [one["action"] for one in record["follow_ups"][: place - 1]]:
+            # Both items would get the same ID, and only the last one would be due.
+            wrong.append(f"follow-up item {place} repeats an action: give each item its own text")
     if unknown := [name for name in record["missed_steps"] if name not in book.by_id]:
         wrong.append(f"{book.id} has no step {', '.join(unknown)}")
     if wrong:

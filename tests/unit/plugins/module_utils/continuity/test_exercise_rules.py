@@ -58,6 +58,7 @@ def test_a_record_is_judged_by_the_runbook(given: dict[str, t.Any], verdicts: st
         ({"decided_after": "soon"}, "not a duration"),
         ({"missed_steps": ["pray"]}, "no step pray"),
         ({"follow_ups": [{"action": "Print", "owner": "", "due": TODAY}]}, "item 1 needs"),
+        ({"follow_ups": [{"action": "Print", "owner": one, "due": TODAY} for one in PEOPLE]}, "item 2 repeats"),
     ],
 )
 def test_a_wrong_record_is_refused(given: dict[str, t.Any], said: str) -> None:
