@@ -57,17 +57,18 @@ class Duty:
 LAWS: t.Final = {
     "nis2": Law(
         "NIS2, Directive (EU) 2022/2555", "2026-12-25",
-        "a third party's copy of Art. 23(4)(a) to (e), not the Official Journal",
+        "a third party's copy of Art. 23(4), not the Official Journal",
         "shorter deadlines for some sectors, reports on request, and the progress report of an ongoing incident",
     ),
     "dora": Law(
         "DORA, Delegated Regulation (EU) 2025/301", "2026-12-25",
-        "matching quotations of Art. 5(1) and (2) by third parties, not the Official Journal",
-        "the extension over weekends and bank holidays, which only some entities get",
+        "a third party's copy of Art. 5, not the Official Journal",
+        "the updated intermediate report that is due when regular activities have recovered, and the extension over"
+        " weekends and bank holidays, which only some entities get",
     ),
     "gdpr": Law(
         "GDPR, Regulation (EU) 2016/679", "2026-12-25",
-        "matching quotations of Art. 33(1) by third parties, not the Official Journal",
+        "a third party's copy of Art. 33, not the Official Journal",
         "the exception for a breach that is unlikely to cause a risk, and the duties of processors",
     ),
 }  # fmt: skip
