@@ -132,6 +132,18 @@ def since(plan: Plan, now: float) -> float:
     return now - float(plan["plan"]["review_days"] * DAY)
 
 
+def answers(plan: Plan, facts: Facts, name: str) -> list[tuple[float | None, Evidence]]:
+    """The seconds until a person answered each communication drill, or None for no answer."""
+    person = plan["people"].get(name, {})
+    # An answer at another address proves nothing about the present address.
+    address = person.get("receiver", person.get("contact"))
+    return [
+        (answer["seconds"], one)
+        for one in facts.fresh(plan, COMMUNICATION)
+        if (answer := one.details["answers"].get(name)) and answer["by"] == address
+    ]
+
+
 def objective(plan: Plan, failure: str, name: str) -> tuple[str, str]:
     """The ``rto`` or ``rpo`` of a failure class, and its place in the plan."""
     if name in plan["failures"][failure]:

@@ -17,6 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.mod
     Finding,
     Plan,
     Record,
+    answers,
     day,
     seconds,
     since,
@@ -138,15 +139,9 @@ def _contact(plan: Plan, facts: Facts, name: str) -> Finding:
         "contact", f"people.{name}", f"Answer of {person['name']}", playbook="exercise",
         variables={"resilience_exercise": COMMUNICATION},
     )  # fmt: skip
-    # An answer at another address proves nothing about the present address.
-    answers = [
-        (answer["seconds"], one)
-        for one in facts.fresh(plan, COMMUNICATION)
-        if (answer := one.details["answers"].get(name)) and answer["by"] == person.get("receiver", person["contact"])
-    ]
-    if not answers:
+    if not (given := answers(plan, facts, name)):
         return _by_worst(asked, (), since(plan, facts.now))
-    after, drill = max(answers, key=lambda one: float("inf") if one[0] is None else one[0])
+    after, drill = max(given, key=lambda one: float("inf") if one[0] is None else one[0])
     if after is None:
         return replace(asked, text=f"{person['name']} did not answer", evidence=(drill,))
     text = f"{person['name']} answered after {spoken(after)}"

@@ -16,6 +16,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.mod
     Facts,
     Finding,
     Plan,
+    answers,
     day,
     objective,
     seconds,
@@ -63,17 +64,17 @@ def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
     if by_person and decision:
         total, evidence = total + decision[0], evidence + decision[1]
         text = f"{spoken(total)}: {spoken(decision[0])} until a person decided, {text} to recover"
+    if key == "rto" and (longer := [one for one in _followed(plan, facts, name) if one[0] > total]):
+        total, evidence = max(longer, key=lambda one: one[0])
+        text = f"{spoken(total)} from the start of the runbook to the end of the {evidence[0].report['operation']}"
     if total > seconds(aim):
         return finding(Verdict.FAILED, f"measured {text}", *evidence)
-    if unknown := [one for one in runs if one.verdict is Verdict.UNKNOWN]:
-        return finding(Verdict.UNKNOWN, f"measured {text}, but a recovery has the verdict unknown", unknown[0])
-    exercises = facts.fresh(plan, TABLETOP, "training", scenario=name) if by_person else []
-    if failed := [one for one in exercises if one.verdict is Verdict.FAILED]:
-        return finding(Verdict.UNKNOWN, f"measured {text}, but an exercise failed", failed[0])
+    doubts = [("a recovery has the verdict unknown", one) for one in runs if one.verdict is Verdict.UNKNOWN]
+    doubts += _setbacks(plan, facts, name, by_person=by_person) if key == "rto" else []
+    if doubts:
+        return finding(Verdict.UNKNOWN, f"measured {text}, but {doubts[0][0]}", doubts[0][1])
     if by_person and not decision:
-        found = finding(
-            Verdict.UNKNOWN, f"{text} to recover, but the time until a person decides is unknown", *evidence
-        )
+        found = finding(Verdict.UNKNOWN, f"measured {text}, but the time until a person decides is unknown", *evidence)
         held = facts.fresh(plan, TABLETOP, scenario=name)
         wanted = {
             "resilience_exercise": COMMUNICATION if held else TABLETOP,
@@ -81,6 +82,22 @@ def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
         }
         return replace(found, playbook="exercise", variables=wanted)
     return finding(Verdict.PASSED, f"proven {text}", *evidence)
+
+
+def _setbacks(plan: Plan, facts: Facts, name: str, *, by_person: bool) -> Iterator[tuple[str, Evidence]]:
+    """Results without a time. Each one may be worse than the longest measured time."""
+    # A failover or restore that breaks off signs nothing, but its runbook does.
+    for book in facts.fresh(plan, "runbook", scenario=name):
+        if book.verdict is Verdict.FAILED:
+            yield "a run of the runbook failed", book
+    if by_person:
+        for exercise in facts.fresh(plan, TABLETOP, "training", scenario=name):
+            if exercise.verdict is Verdict.FAILED:
+                yield "an exercise failed", exercise
+        first = plan["escalation"][0]["person"]
+        for after, drill in answers(plan, facts, first):
+            if after is None:
+                yield f"{plan['people'][first]['name']} did not answer", drill
 
 
 def _worst(runs: Sequence[Evidence], key: str) -> Measured | None:
@@ -104,6 +121,13 @@ def _emergencies(plan: Plan, facts: Facts, name: str) -> list[Evidence]:
     return [one for one in operations if any(book.began <= one.began <= book.at for book in followed)]
 
 
+def _followed(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
+    """The fault is older than its runbook. So an outage took at least this long, even if no incident recorded it."""
+    for operation in _emergencies(plan, facts, name):
+        books = [one for one in facts.fresh(plan, "runbook", scenario=name) if one.began <= operation.began <= one.at]
+        yield from ((operation.at - book.began, (operation, book)) for book in books)
+
+
 def _decisions(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
     """Each measured time until a person decided. A drill decides by itself, so it shows none."""
     for operation in _emergencies(plan, facts, name):
@@ -118,11 +142,13 @@ def _decisions(plan: Plan, facts: Facts, name: str) -> Iterator[Measured]:
             yield from during
     for training in facts.fresh(plan, "training", scenario=name):
         # A training does not record the decision. It was made before the repair was verified.
-        if (verified := number(training.details, "training", "seconds", "verified")) is not None:
+        verified = number(training.details, "training", "seconds", "verified")
+        # With the verdict unknown, the fault may have ended by itself.
+        if verified is not None and training.verdict is not Verdict.UNKNOWN:
             yield verified, (training,)
     # Players already sit at the table, so the time to reach the first person is added.
     first = plan["escalation"][0]
-    for drill in facts.fresh(plan, COMMUNICATION):
-        if (answer := number(drill.details, "answers", first["person"], "seconds")) is not None:
+    for answer, drill in answers(plan, facts, first["person"]):
+        if answer is not None:
             for tabletop in facts.fresh(plan, TABLETOP, scenario=name):
                 yield seconds(first["after"]) + answer + tabletop.details["decided_seconds"], (tabletop, drill)

@@ -92,6 +92,33 @@ no person decides in an incident that overlaps a drill:
       host_tabletop: null
       drilled: {days_ago: 1, operation: incident, details: {incident: {began_utc: "2027-01-14T09:59:00Z", drill: true}}}
   expected: [[rto, unknown, "primary_host_lost:", until a person decides]]
+a real runbook took longer than the exercise, and no incident was recorded:
+  facts: {evidence: {<<: *emergency, training: null, incident: null,
+                     book: {days_ago: 1, operation: runbook, scenario: primary_host_lost, began_utc: "2027-01-14T10:00:00Z"}}}
+  expected: [[rto, failed, "primary_host_lost:", 41 min from the start of the runbook to the end of the failover]]
+a runbook failed, and its restore signed nothing:
+  facts: {evidence: {book: {days_ago: 1, operation: runbook, scenario: cross_region_restore, verdict: failed}}}
+  expected: [[rto, unknown, "cross_region_restore:", a run of the runbook failed]]
+the fault of a training ended by itself:
+  facts:
+    evidence:
+      region_tabletop: null
+      training: {days_ago: 3, operation: training, scenario: cross_region_restore, verdict: unknown, details: {training: {seconds: {verified: 60}}}}
+  expected: [[rto, unknown, "cross_region_restore:", until a person decides]]
+the first person answered only one of two communication drills:
+  facts:
+    variables: {resilience_ha_engine: patroni}
+    evidence: {missed: {days_ago: 3, operation: communication, details: {answers: {anna: {seconds: null, by: on-call engineer}}}}}
+  expected:
+    - [contact, failed, "anna:", did not answer]
+    - [rto, unknown, "data_loss:", Anna Berg did not answer]
+    - [rto, unknown, "cross_region_restore:", Anna Berg did not answer]
+the first person answered at an earlier receiver:
+  facts: {variables: {resilience_ha_engine: patroni}, evidence: {calls: {details: {answers: {anna: {by: old pager}}}}}}
+  expected:
+    - [contact, unknown, "anna:", no signed evidence]
+    - [rto, unknown, "data_loss:", until a person decides]
+    - [rto, unknown, "cross_region_restore:", until a person decides]
 signatures:
   facts:
     plan_changed_after_signing: true
