@@ -21,6 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.action import incident
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record import incident_rules, journal_rules
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity import source
 
 OPENED = {"state": "opened", "cluster": "lab", "severity": "sev1", "summary": "no order can be saved"}
 
@@ -133,3 +134,12 @@ def test_an_open_incident_shows_the_command_for_the_next_message(tmp_path: Path)
     screen = checked(tmp_path, journals=journals)["screen"]
     assert "resilience_incident_progress" in screen[screen.index("Write the next message:") + 1]
     assert "colleagues" in checked(tmp_path, state="noted", progress="We restore", journals=journals)["messages"]
+
+
+def test_a_plan_without_duties_hides_no_deadline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    plan = source.read(source.EXAMPLE).plan
+    (tmp_path / source.NAME).write_text(json.dumps({**plan, "cluster": "lab", "duties": {}}))
+    monkeypatch.chdir(tmp_path)
+    result = checked(tmp_path, **OPENED, decided=["personal_data"])
+    assert "warnings" not in result
+    assert "GDPR notification (Art. 33(1)): due by" in "\n".join(result["screen"])
