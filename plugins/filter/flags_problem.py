@@ -48,47 +48,56 @@ from ansible.errors import AnsibleFilterError
 FLAG = re.compile(r'"([^"]+)"\s*:\s*\{\s*"(?:state|variants|defaultVariant|targeting|metadata)"')
 
 
-class Repeated(ValueError):
-    """A name is there twice. Programs would silently use only one of the two values."""
+class Invalid(ValueError):
+    """Python would read this text, but other programs would refuse it, or silently use only a part of it."""
 
 
 def flags_problem(text: str) -> str:
     try:
-        document = json.loads(text, object_pairs_hook=_once)
+        document = json.loads(text, object_pairs_hook=_once, parse_constant=_no_number)
     except json.JSONDecodeError as error:
         begun = FLAG.findall(text[: error.pos])
         flag = f"flag {begun[-1]}: " if begun else ""
         return f"{flag}invalid JSON at line {error.lineno}, column {error.colno}: {error.msg}"
-    except Repeated as error:
+    except Invalid as error:
         return str(error)
     flags = document.get("flags") if isinstance(document, dict) else None
     if not isinstance(flags, dict):
         return 'the file has no object "flags"'
-    found = next((f"flag {name}: {problem}" for name, flag in flags.items() if (problem := _problem(flag))), "")
-    return found or _unresolved(document)
+    shared = document.get("$evaluators", {})
+    if not isinstance(shared, dict):
+        return '"$evaluators" is not an object'
+    found = (f"flag {name}: {problem}" for name, flag in flags.items() if (problem := _problem(flag, shared)))
+    return next(found, "") or _unresolved(document)
+
+
+def _no_number(word: str) -> t.NoReturn:
+    raise Invalid(f"{word} is not valid in JSON")
 
 
 def _once(pairs: list[tuple[str, t.Any]]) -> dict[str, t.Any]:
     found = dict(pairs)
     if len(found) < len(pairs):
         names = [name for name, _value in pairs]
-        raise Repeated(f"{next(name for name in names if names.count(name) > 1)} occurs twice")
+        raise Invalid(f"{next(name for name in names if names.count(name) > 1)} occurs twice")
     return found
 
 
-def _problem(flag: t.Any) -> str:
+def _problem(flag: t.Any, shared: dict[str, t.Any]) -> str:
     """What is wrong with one flag; empty if it is valid."""
     if not isinstance(flag, dict) or flag.get("state") not in ("ENABLED", "DISABLED"):
         return "state must be ENABLED or DISABLED"
     variants = flag.get("variants")
     if not isinstance(variants, dict) or not variants:
         return "it has no variants"
+    if len({{int: float}.get(kind, kind) for kind in map(type, variants.values())}) > 1:
+        return f"its variants have values of different types: {json.dumps(variants)}"
     if not isinstance(flag.get("defaultVariant"), str):
         return "defaultVariant is missing"
     possible = f"Possible: {', '.join(variants)}"
     if flag["defaultVariant"] not in variants:
         return f"the default variant '{flag['defaultVariant']}' does not exist. {possible}"
-    unknown = [name for name in _chosen(flag.get("targeting")) if name not in variants]
+    unknown = [name for name in _chosen(flag.get("targeting"), shared) if name not in variants]
     return f"targeting chooses the variant '{unknown[0]}', which does not exist. {possible}" if unknown else ""
 
 
@@ -108,7 +117,12 @@ def _unresolved(document: dict[str, t.Any]) -> str:
         # flagd reads only the parts of a rule that it needs for an answer, so each part is also resolved alone.
         parts = [*_operations(flag.get("targeting")), flag.get("targeting")]
         for part in parts:
-            flagd.set_flags(json.dumps({**document, "flags": {name: {**flag, "state": "ENABLED", "targeting": part}}}))
+            alone = {name: {**flag, "state": "ENABLED", "targeting": part}}
+            try:
+                flagd.set_flags(json.dumps({**document, "flags": alone}))
+            except ParseError as error:
+                why = str(error) or "possible keys: state, variants, defaultVariant, targeting, metadata"
+                return f"flag {name}: flagd cannot read it: {why}"
             try:
                 flagd.resolve_object_value(name, {})
             except ParseError:
@@ -128,16 +142,19 @@ def _operations(rule: t.Any) -> t.Iterator[dict[str, t.Any]]:
         yield rule
 
 
-def _chosen(rule: t.Any) -> t.Iterator[str]:
-    """The variants that a targeting rule names as its results."""
+def _chosen(rule: t.Any, shared: dict[str, t.Any]) -> t.Iterator[str]:
+    """The variants that a targeting rule names as its results. ``shared``: the rules that ``$ref`` can name."""
     if isinstance(rule, str):
         yield rule
     elif isinstance(rule, dict):
+        if "$ref" in rule:
+            # A shared rule cannot name another one.
+            yield from _chosen(shared.get(str(rule["$ref"])), {})
         branches, shares = rule.get("if"), rule.get("fractional")
         if isinstance(branches, list):
             # Condition, result, condition, result, …, result of "else".
             for result in branches[1::2] + (branches[-1:] if len(branches) % 2 else []):
-                yield from _chosen(result)
+                yield from _chosen(result, shared)
         if isinstance(shares, list):
             yield from (share[0] for share in shares if isinstance(share, list) and share and isinstance(share[0], str))
 

@@ -49,6 +49,9 @@ def test_rules_that_need_attributes_of_a_user_are_valid(rule: t.Any, capfd: pyte
         ({"defaultVariant": "of"}, "the default variant 'of' does not exist. Possible: on, off"),
         ({"state": "enabled"}, "state must be ENABLED or DISABLED"),
         ({"variants": {}}, "it has no variants"),
+        ({"variants": {"on": True, "off": "false"}}, "its variants have values of different types"),
+        ({"targetting": {}}, "flagd cannot read it"),
+        ({"metadata": 3}, "flagd cannot read it"),
         ({"targeting": {"if": [True, "on", True, {"if": [True, "no"]}]}}, "targeting chooses the variant 'no'"),
         ({"targeting": {"if": [True, "on", "no"]}}, "targeting chooses the variant 'no'"),
         ({"targeting": {"fractional": [["on", 10], ["no", 90]]}}, "targeting chooses the variant 'no'"),
@@ -61,6 +64,17 @@ def test_rules_that_need_attributes_of_a_user_are_valid(rule: t.Any, capfd: pyte
 )
 def test_an_invalid_flag_is_named(changed: dict[str, t.Any], told: str) -> None:
     assert problem(**changed).startswith(f"flag checkout: {told}")
+
+
+def test_a_shared_rule_must_choose_variants_that_exist() -> None:
+    flags = {"search": {**GOOD, "targeting": {"$ref": "staff"}}}
+    text = json.dumps({"flags": flags, "$evaluators": {"staff": {"if": [{"var": "staff"}, "no", None]}}})
+    assert flags_problem(text).startswith("flag search: targeting chooses the variant 'no'")
+
+
+def test_numbers_are_one_type_and_must_be_valid_json() -> None:
+    assert problem(variants={"on": 1, "off": 0.5}) == ""
+    assert problem(variants={"on": 1, "off": float("nan")}) == "NaN is not valid in JSON"
 
 
 def test_invalid_json_is_refused_with_its_line_and_flag() -> None:
