@@ -12,11 +12,11 @@
     files:
       - dest: "{{ hostvars[observer].backup_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/resilience_configuration.prom"
         content: |
-          # HELP resilience_configuration_differs 1 if the playbook configure would change the host or finds an error, otherwise 0.
+          # HELP resilience_configuration_differs 1 if the playbook configure would change the host, finds an error, or cannot reach it.
           # TYPE resilience_configuration_differs gauge
-          {% for host in ansible_play_hosts %}
+          {% for host in ansible_play_hosts_all %}
           resilience_configuration_differs{host="{{ host }}"} {{
-            (hostvars[host].configure_refused is defined or hostvars[host].configure_missing | length > 0
+            (host not in ansible_play_hosts or hostvars[host].configure_refused is defined or hostvars[host].configure_missing | length > 0
              or hostvars[host].ansible_facts.resilience_differs | default(false)) | int }}
           {% endfor %}
           # HELP resilience_configuration_checked_timestamp_seconds When the hosts were compared with the inventory.

@@ -941,7 +941,7 @@ groups:
             The configuration of {{ $labels.instance }} differs from the inventory
           description: >-
             A file was changed by hand, the inventory was changed but not applied, or it has an error. The last
-            scheduled run of the playbook configure found this.
+            scheduled run of the playbook configure found this, or could not reach the host.
           next: >-
             Run the playbook configure with --check --diff to see the difference, and without these options to apply
             the inventory. The alert ends after the next scheduled run.

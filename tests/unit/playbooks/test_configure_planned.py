@@ -47,10 +47,12 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
         "owner": folder.owner(), "resilience_monitoring": True, "backup_metrics_directory": str(folder),
     }  # fmt: skip
     hosts = {name: {"wanted": text} for name, text in wanted.items()}
+    if "lost" in hosts:
+        hosts["lost"] |= {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": "1"}
     for name in wanted:
         (folder / name).write_text("good")
         (folder / name).chmod(0o644)
-    groups = {"resilience_configured_lab": {"hosts": hosts}, "resilience_observer_lab": {"hosts": hosts}}
+    groups = {"resilience_configured_lab": {"hosts": hosts}, "resilience_observer_lab": {"hosts": {"one": {}}}}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "children": groups}}))
     ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab", *options)
     assert {(folder / name).read_text() for name in wanted} == {"good"}
@@ -67,11 +69,11 @@ def test_only_hosts_with_a_change_are_changed_and_none_if_one_has_an_error(tmp_p
 
 def test_a_scheduled_check_reports_hosts_that_differ_and_changes_none(tmp_path: Path) -> None:
     schedule = ("--check", "-e", "resilience_configure_report=true")
-    hosts, said = changed(tmp_path / "good", *schedule, one="good", two="good and new", three="wrong")
+    hosts, said = changed(tmp_path / "good", *schedule, one="good", two="good and new", three="wrong", lost="good")
     assert hosts == set()
     metrics = (tmp_path / "good/resilience_configuration.prom").read_text()
     differs = re.findall(r'^resilience_configuration_differs{host="(\w+)"} (\d)$', metrics, re.MULTILINE)
-    assert dict(differs) == {"one": "0", "two": "1", "three": "1"}, said
+    assert dict(differs) == {"one": "0", "two": "1", "three": "1", "lost": "1"}, said
     assert re.search(r"^resilience_configuration_checked_timestamp_seconds \d{10}\n\Z", metrics, re.MULTILINE)
     # The error is reported, and then ends the run as before.
     assert "found an error in the new content" in said and re.search(r"three .* failed=1 ", said), said
