@@ -23,3 +23,18 @@
       {{ components | dict2items | selectattr('key', 'in', ['configuration', 'files', 'pgbouncer_settings'])
          | rejectattr('value.own', '==', 'pass') | map(attribute='value.reason')
          if 'files' in components else ['unknown, because the health agent does not report it'] }}
+
+- name: configure_drift | Read the settings of PostgreSQL that are not in the inventory
+  fraiseql.resilience.configuration:
+    state: listed
+  register: configure_listed
+  # The plan is useful without a running server, too.
+  failed_when: false
+  when: "'postgresql' in configure_roles"
+
+- name: configure_drift | Show the settings of PostgreSQL that are not in the inventory
+  ansible.builtin.debug:
+    msg: >-
+      Settings on {{ inventory_hostname }} that are not in the inventory:
+      {{ configure_listed.unexpected | default(['unknown, because PostgreSQL does not answer']) | join('; ') | default('none', true) }}
+  when: "'postgresql' in configure_roles"

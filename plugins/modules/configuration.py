@@ -44,13 +44,14 @@ options:
       - V(confirmed) requires the same as V(checked), and then forgets the old files.
       - V(returned) restores the old files now.
       - V(effective) requires the same as V(checked) of a host without a change.
+      - V(listed) returns the settings of PostgreSQL that others added, in RV(unexpected). It changes nothing.
     type: str
     required: true
-    choices: [armed, checked, tried, restarted, shared, confirmed, returned, effective]
+    choices: [armed, checked, tried, restarted, shared, confirmed, returned, effective, listed]
   token:
     description: >-
-      Name of the run that makes the change. Not required for V(effective), for V(shared) in check mode, and for
-      V(returned). Without it, V(returned) undoes the change of any run.
+      Name of the run that makes the change. Not required for V(effective), V(listed), V(returned), and V(shared) in
+      check mode. Without it, V(returned) undoes the change of any run.
     type: str
   deadline:
     description: >-
@@ -101,9 +102,15 @@ previous:
   description: The values that O(state=shared) replaced. Null for a setting that was missing.
   returned: O(state=shared)
   type: dict
+unexpected:
+  description: Settings of C(ALTER SYSTEM) and of other files in C(conf.d) that the collection's files do not have.
+  returned: O(state=listed) on a member
+  type: list
+  elements: str
+  sample: [fsync in /var/lib/postgresql/17/main/postgresql.auto.conf]
 waiting:
   description: Settings of PostgreSQL that need a restart.
-  returned: all states but O(state=armed), O(state=shared) and O(state=returned)
+  returned: all states but O(state=armed), O(state=shared), O(state=returned) and O(state=listed)
   type: list
   elements: str
   sample: [max_connections]
@@ -322,6 +329,12 @@ def look(given: dict[str, t.Any], _check_mode: bool) -> dict[str, t.Any]:
     return {"changed": False, "changed_files": [], **judge(given["timeout"], on_trial=False)}
 
 
+def listed(_given: dict[str, t.Any], _check_mode: bool) -> dict[str, t.Any]:
+    about = member()
+    found = {} if about is None else {"unexpected": settings_facts.unexpected(about, run=run)}
+    return {"changed": False, "changed_files": [], **found}
+
+
 def give_back(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     armed = pending.load()
     if armed is None or given["token"] not in (None, armed.token):
@@ -336,8 +349,9 @@ def give_back(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 
 STATES: t.Final = {
     "armed": arm, "checked": trial, "tried": trial, "restarted": restart, "shared": share, "confirmed": trial,
-    "returned": give_back, "effective": look,
+    "returned": give_back, "effective": look, "listed": listed,
 }  # fmt: skip
+WITHOUT_TOKEN = ("returned", "effective", "listed", "shared")
 
 
 def main() -> None:
@@ -354,7 +368,7 @@ def main() -> None:
         },
         required_if=[
             ("state", "shared", ("shared",)),
-            *(("state", state, ("token",)) for state in STATES if state not in ("returned", "effective", "shared")),
+            *(("state", state, ("token",)) for state in STATES if state not in WITHOUT_TOKEN),
         ],
         supports_check_mode=True,
     )

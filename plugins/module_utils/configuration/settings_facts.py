@@ -57,6 +57,18 @@ SELECT json_build_object(
   'config_file', current_setting('config_file'),
   'loaded', extract(epoch FROM pg_conf_load_time()))::text
 """
+#: Settings of ALTER SYSTEM and of other files in conf.d that the collection's files do not have. Their values may be
+#: secret. A restore writes the settings of its recovery.
+UNEXPECTED = """
+WITH files AS (
+  SELECT lower(name) AS name, sourcefile FROM pg_show_all_file_settings()
+   WHERE sourcefile ~ '/(postgresql[.]auto[.]conf|conf[.]d/[^/]+)$'
+)
+SELECT coalesce(json_agg(DISTINCT format('%s in %s', name, sourcefile)), '[]')::text FROM files
+ WHERE name !~ '^(restore_command|recovery_target)'
+   AND name NOT IN (SELECT name FROM files
+                     WHERE name IS NOT NULL AND sourcefile ~ '/conf[.]d/(resilience|replication)[.]conf$')
+"""
 #: Files that PostgreSQL reads when it reloads, in the directory of postgresql.conf.
 RELOADED = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf", "conf.d/resilience.conf", "conf.d/replication.conf")
 #: The control file's names of some settings in :data:`NEEDED`. A standby has the values of its primary there.
@@ -72,6 +84,14 @@ def server(member: t.Mapping[str, t.Any], *, run: Runner) -> Server:
     said = json.loads(LocalServer.of(member, run).value(LOOK, timeout=SECONDS))
     # Patroni starts a standby with the primary's values if its own are lower.
     return answered(said, _needed(member, run) if said["standby"] and not member.get("patroni") else {})
+
+
+def unexpected(member: t.Mapping[str, t.Any], *, run: Runner) -> list[str]:
+    """The settings that others added to this member, each with its file.
+
+    :raises CommandError: the server does not answer.
+    """
+    return sorted(json.loads(LocalServer.of(member, run).value(UNEXPECTED, timeout=SECONDS)))
 
 
 def answered(said: t.Mapping[str, t.Any], needed: t.Mapping[str, int]) -> Server:

@@ -53,13 +53,18 @@ def test_changes_by_hand_are_named(tmp_path: Path, port: int, monkeypatch: pytes
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "observer": "observer"}
     ports = {"pg-a1": port, "pg-a2": 1, "observer": 1}
     hosts = {name: {"resilience_address": "127.0.0.1", "health_port": its} for name, its in ports.items()}
-    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "hosts": hosts}}))
+    hosts["pg-a2"]["configure_roles"] = ["postgresql"]
+    known = {**local, "configure_roles": ["gateway"]}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "hosts": hosts}}))
     task = {"ansible.builtin.include_tasks": str(TASKS)}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "pg-*", "gather_facts": False, "tasks": [task]}]))
     ended = played(tmp_path, "play.yml", "--check")
     assert ended.returncode == 0, ended.stdout + ended.stderr
     assert 'Changed by hand on pg-a1: pg_hba.conf is missing"' in ended.stdout
     assert "Changed by hand on pg-a2: unknown" in ended.stdout
+    # This machine is not a member, so the module cannot ask PostgreSQL.
+    assert "Settings on pg-a2 that are not in the inventory: unknown" in ended.stdout
+    assert "Settings on pg-a1" not in ended.stdout
     # An agent of an earlier version does not look for changed files.
     monkeypatch.setattr(Agent, "components", {"memory": GOOD})
     assert "Changed by hand on pg-a1: unknown" in played(tmp_path, "play.yml", "--check").stdout

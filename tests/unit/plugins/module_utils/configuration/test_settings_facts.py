@@ -10,7 +10,7 @@ import json
 import pytest
 from real_cluster import REASON, real_cluster
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.settings_facts import LOOK
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.settings_facts import LOOK, UNEXPECTED
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(REASON is not None, reason=REASON or "")]
 
@@ -23,3 +23,17 @@ def test_a_value_that_is_not_a_number_is_an_error_of_the_file_and_not_of_the_che
         found = json.loads(cluster.sql(LOOK))
         assert [line for line in found["wrong"] if "postgresql.auto.conf" in line]
         assert found["configured"]["max_connections"] == int(cluster.sql("SHOW max_connections"))
+
+
+def test_settings_that_others_added_are_named_without_their_values() -> None:
+    with real_cluster() as cluster:
+        data = cluster.folder / "data"
+        (data / "conf.d").mkdir(exist_ok=True)
+        (data / "conf.d").chmod(0o755)
+        cluster.write(data / "postgresql.conf", (data / "postgresql.conf").read_text() + "include_dir = 'conf.d'\n")
+        cluster.write(data / "conf.d/resilience.conf", "work_mem = 8MB\n")
+        cluster.write(data / "conf.d/tuning.conf", "Work_Mem = 9MB\norders.key = secret\n")
+        cluster.write(data / "postgresql.auto.conf", "fsync = off\nrestore_command = 'false'\n")
+        assert json.loads(cluster.sql(UNEXPECTED)) == [
+            f"fsync in {data}/postgresql.auto.conf", f"orders.key in {data}/conf.d/tuning.conf",
+        ]  # fmt: skip
