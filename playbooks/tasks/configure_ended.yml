@@ -44,6 +44,7 @@
   fraiseql.resilience.configuration:
     state: confirmed
     token: "{{ token }}"
+  register: configure_kept
   when: refused | length == 0 and configure_armed is defined
 
 - name: configure_ended | Restore the old configuration on every host
@@ -71,10 +72,15 @@
       name: "configuration_of_{{ inventory_hostname }}"
       verdict: "{{ 'failed' if refused else 'passed' }}"
       reason: >-
-        {{ 'The hosts have their old configuration, because the change failed on ' ~ refused | join('; ') ~ way_out if refused
+        {{ 'The new configuration stays on ' ~ kept | join(', ') ~ ', but ' ~ lost | join(', ')
+           ~ ' did not confirm it, and may undo it. Run this playbook again' if refused and kept
+           else 'The hosts have their old configuration, because the change failed on ' ~ refused | join('; ') ~ way_out if refused
            else inventory_hostname ~ (' uses its new configuration: ' ~ configure_held.changed_files | join(', ')
            if configure_held.changed_files | default([]) else ' had nothing to change') }}
   vars:
+    kept: >-
+      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('configure_kept.changed_files', 'defined')
+         | map(attribute='inventory_hostname') }}
     way_out: >-
       {{ ' If the change is correct but needs the later steps of site, run site with -e resilience_site_trial=false'
          if trial_playbook == 'site' else '' }}

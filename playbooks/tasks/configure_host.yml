@@ -49,6 +49,13 @@
         apply:
           delegate_to: "{{ observer }}"
 
+    # A service still answers for a moment after the signal to reload a file that ends it.
+    - name: configure_host | Check that the application is still ready
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.application
+        tasks_from: check.yml
+      when: "'application' in configure_roles"
+
   rescue:
     - name: configure_host | Store in a variable why the configuration change is undone
       ansible.builtin.set_fact:
