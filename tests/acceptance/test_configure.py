@@ -25,6 +25,8 @@ FILES = (
     "find /etc/postgresql /etc/patroni /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience"
     " -type f ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
 )
+#: Patroni's dynamic configuration.
+SHARED = "patronictl --config-file /etc/patroni/config.yml show-config"
 #: Seconds that a run may take: about half a minute for each host, and more for restarts and a switchover.
 RUN_SECONDS = 900
 #: Seconds after which the hosts undo the change of a killed run.
@@ -65,7 +67,7 @@ SEEDS = {
 def configurations(lab: Lab) -> dict[str, str]:
     found = {name: lab.said(name, FILES) for name in [*lab.members, *lab.group("gateways")]}
     if lab.engine == "patroni":
-        found["etcd"] = lab.said(lab.members[0], "patronictl --config-file /etc/patroni/config.yml show-config")
+        found["etcd"] = lab.said(lab.members[0], SHARED)
     return found
 
 
@@ -171,6 +173,9 @@ def test_the_hosts_undo_the_change_of_a_killed_run(lab: Lab, tmp_path: Path) -> 
         eventually(
             lambda: lab.value(first, "SHOW work_mem") == "7MB" or run.poll() is not None, seconds=RUN_SECONDS
         )  # fmt: skip
+        if "etcd" in before:
+            # The member changes etcd after its own files. An earlier kill would leave nothing to undo there.
+            assert eventually(lambda: lab.said(first, SHARED) != before["etcd"], seconds=DEADLINE)
         changed = run.poll() is None
     finally:
         os.killpg(run.pid, signal.SIGKILL)

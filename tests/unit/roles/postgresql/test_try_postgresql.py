@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import importlib.util
 import os
+import shutil
 import subprocess
 import tempfile
 import typing as t
@@ -78,6 +79,18 @@ def tried(folder: Path, name: str, text: str, *options: str) -> tuple[int, str]:
 def test_settings_are_refused_with_the_reason(folder: Path, text: str, says: str) -> None:
     code, errors = tried(folder, "conf.d/resilience.conf", text)
     assert (code, says in errors) == (1 if says else 0, True), errors
+
+
+def test_a_certificate_that_does_not_match_its_key_is_refused(folder: Path) -> None:
+    for name in ("one", "other"):
+        argv = ["openssl", "req", "-x509", "-nodes", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"]
+        argv += ["-subj", "/CN=test", "-keyout", f"{name}.key", "-out", f"{name}.crt"]
+        subprocess.run(argv, cwd=folder, check=True, capture_output=True, umask=0o022)
+    if os.geteuid() == 0:
+        shutil.chown(folder / "other.key", "postgres")
+    text = f"ssl = on\nssl_cert_file = '{folder}/one.crt'\nssl_key_file = '{folder}/other.key'"
+    code, errors = tried(folder, "conf.d/resilience.conf", text)
+    assert (code, 'other.key": key values mismatch' in errors) == (1, True), errors
 
 
 def test_a_setting_that_patroni_sets_later_gets_its_new_value(folder: Path) -> None:
