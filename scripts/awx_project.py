@@ -47,7 +47,10 @@ class Question:
 
 @dataclass(frozen=True)
 class Job:
-    """A job template. ``approvals``: how many other people must approve the job; then it also gets a workflow."""
+    """A job template. ``approvals``: how many other people must approve the job; then it also gets a workflow.
+
+    ``required``: questions that are optional in other jobs, but need an answer in this job.
+    """
 
     playbook: str
     questions: tuple[str, ...] = ()
@@ -55,6 +58,7 @@ class Job:
     name: str = ""
     variables: t.Mapping[str, t.Any] | None = None
     check: bool = False
+    required: tuple[str, ...] = ()
 
     @property
     def title(self) -> str:
@@ -68,10 +72,16 @@ QUESTIONS: t.Final = {
     "resilience_candidate": Question("Member to promote", "Empty: the best standby"),
     "resilience_lost_region": Question("Lost region", "The region whose hosts are all lost", required=True),
     "resilience_accept_loss": Question(
-        "Why may data be lost?",
-        "Rows that only the lost region had are lost. The report shows the reason",
-        required=True,
+        "Why may data be lost?", "Rows that the new primary does not have are lost. The report shows the reason"
     ),
+    "resilience_accept_unfenced": Question(
+        "Why promote without proof of the fence?",
+        "The old primary may still accept writes. Empty: stop unless the old primary is fenced",
+    ),
+    "resilience_accept_unheld": Question(
+        "Why may transactions fail?", "Needed with several gateways, because only one gateway can hold its clients"
+    ),
+    "resilience_lost_primary": Question("Lost primary", "Needed if several members do not answer"),
     "resilience_restore_type": Question(
         "Kind of target", "default is the newest state", ("pgbackrest_restore", "type"), "default", without=("standby",)
     ),
@@ -80,7 +90,9 @@ QUESTIONS: t.Final = {
         "Time before the first damage", "Such as 2026-11-26 09:41:07+00. Launch without a time to see the plan"
     ),
     "resilience_retire_generation": Question("Generation of the key to delete", kind="integer", required=True),
-    "resilience_scenario": Question("Scenario", "The fault that the drill injects", required=True),
+    "resilience_scenario": Question(
+        "Scenario", "The fault that the drill injects. A scenario that may lose data needs two approvals", required=True
+    ),
     "resilience_verify_level": Question("Level", "", ("backup_verify", "level"), "standard"),
     "resilience_verify_repo": Question("Number of the repository", "Empty: as the level says", kind="integer"),
     "resilience_backup_type": Question("Kind of backup", "", ("pgbackrest_backup", "type"), "incr"),
@@ -102,6 +114,13 @@ QUESTIONS: t.Final = {
     ),
 }
 
+#: What a refused failover may ask for. A launch in AWX can set only the variables of its survey.
+RISKY_FAILOVER: t.Final = (
+    "resilience_accept_loss",
+    "resilience_accept_unfenced",
+    "resilience_candidate",
+    "resilience_lost_primary",
+)
 #: What the playbook awx creates. Job templates for other playbooks can be added by hand.
 JOBS: t.Final = (
     Job("status"),
@@ -128,11 +147,18 @@ JOBS: t.Final = (
     Job("availability_report", ("resilience_report_month",)),
     Job("backup_report", ("resilience_report_month",)),
     Job("configure", name="drift", variables={"resilience_configure_report": True}, check=True),
-    Job("switchover", ("resilience_candidate",), approvals=1),
-    Job("failover", ("resilience_candidate",), approvals=1),
-    Job("failover", ("resilience_lost_region", "resilience_accept_loss"), 2, name="failover of a lost region"),
+    Job("switchover", ("resilience_candidate", "resilience_accept_unheld"), approvals=1),
+    Job("failover", ("resilience_candidate", "resilience_lost_primary"), approvals=1),
+    Job("failover", RISKY_FAILOVER, approvals=2, name="failover that may lose data"),
+    Job(
+        "failover",
+        ("resilience_lost_region", *RISKY_FAILOVER),
+        approvals=2,
+        name="failover of a lost region",
+        required=("resilience_accept_loss",),
+    ),
     Job("rejoin", approvals=1),
-    Job("failback", approvals=1),
+    Job("failback", ("resilience_accept_unheld",), approvals=1),
     Job("restore", ("resilience_restore_type", "resilience_restore_target"), approvals=2),
     Job("restore_commit", approvals=2),
     Job("configure", approvals=1),
@@ -142,6 +168,7 @@ JOBS: t.Final = (
     Job("rotate_repository_key", approvals=1),
     Job("retire_repository_key", ("resilience_retire_generation",), approvals=2),
     Job("drill", ("resilience_scenario",), approvals=1),
+    Job("drill", ("resilience_scenario",), approvals=2, name="drill that may lose data"),
 )
 #: Launched with the cluster of the variable resilience_cluster: name, job, rule for the calendar, more answers.
 SCHEDULES: t.Final[tuple[tuple[str, str, str, Plain], ...]] = (
@@ -281,7 +308,7 @@ KEY_TYPE: t.Final = {
 def template(job: Job) -> Plain:
     cluster = () if "resilience_clusters" in job.questions else ("resilience_cluster",)
     names = (*cluster, *(("resilience_confirm",) if job.approvals else ()), *job.questions)
-    asked = survey((*names, "resilience_break_glass") if job.approvals else names)
+    asked = survey((*names, "resilience_break_glass") if job.approvals else names, job.required)
     credentials = ["Resilience: sign evidence", *(["Resilience: read approvals"] if job.approvals else [])]
     found = {
         "name": act(job),
@@ -326,13 +353,14 @@ def workflow(job: Job) -> Plain:
         # Otherwise, a workflow that waits for its approval would block the same operation on all other clusters.
         "allow_simultaneous": True,
         "survey_enabled": True,
-        "survey_spec": survey(("resilience_cluster", "resilience_confirm", *job.questions)),
+        "survey_spec": survey(("resilience_cluster", "resilience_confirm", *job.questions), job.required),
         "simplified_workflow_nodes": nodes,
     }
 
 
-def survey(names: t.Iterable[str]) -> Plain:
-    return {"name": "", "description": "", "spec": [asked(name, QUESTIONS[name]) for name in names]}
+def survey(names: t.Iterable[str], required: t.Collection[str]) -> Plain:
+    spec = [asked(name, QUESTIONS[name]) | ({"required": True} if name in required else {}) for name in names]
+    return {"name": "", "description": "", "spec": spec}
 
 
 def asked(variable: str, question: Question) -> Plain:

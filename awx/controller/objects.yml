@@ -566,6 +566,15 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
+        - question_name: Why may transactions fail?
+          question_description: Needed with several gateways, because only one gateway can hold its clients
+          required: false
+          type: text
+          variable: resilience_accept_unheld
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
         - question_name: Reason to act without an approval
           question_description: Only in an emergency, if you are alone. The report shows the reason
           required: false
@@ -615,6 +624,95 @@ controller_templates:
           required: false
           type: text
           variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Reason to act without an approval
+          question_description: Only in an emergency, if you are alone. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_break_glass
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    extra_vars:
+      resilience_approval_mode: awx
+  - name: 'Resilience: failover that may lose data (without approval)'
+    description: 'Failover: the primary is lost.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    project: '{{ resilience_awx_project }}'
+    inventory: '{{ resilience_awx_inventory }}'
+    playbook: failover.yml
+    job_type: run
+    execution_environment: Resilience
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
+    ask_job_type_on_launch: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may data be lost?
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why promote without proof of the fence?
+          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          required: false
+          type: text
+          variable: resilience_accept_unfenced
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Member to promote
+          question_description: 'Empty: the best standby'
+          required: false
+          type: text
+          variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
           min: 0
           max: 1024
           default: ''
@@ -673,10 +771,37 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that only the lost region had are lost. The report shows the reason
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
           required: true
           type: text
           variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why promote without proof of the fence?
+          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          required: false
+          type: text
+          variable: resilience_accept_unfenced
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Member to promote
+          question_description: 'Empty: the best standby'
+          required: false
+          type: text
+          variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
           min: 0
           max: 1024
           default: ''
@@ -766,6 +891,15 @@ controller_templates:
           required: true
           type: text
           variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may transactions fail?
+          question_description: Needed with several gateways, because only one gateway can hold its clients
+          required: false
+          type: text
+          variable: resilience_accept_unheld
           min: 0
           max: 1024
           default: ''
@@ -1211,7 +1345,61 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects
+          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          required: true
+          type: text
+          variable: resilience_scenario
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Reason to act without an approval
+          question_description: Only in an emergency, if you are alone. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_break_glass
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    extra_vars:
+      resilience_approval_mode: awx
+  - name: 'Resilience: drill that may lose data (without approval)'
+    description: 'Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and
+      the result is judged.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    project: '{{ resilience_awx_project }}'
+    inventory: '{{ resilience_awx_inventory }}'
+    playbook: drill.yml
+    job_type: run
+    execution_environment: Resilience
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
+    ask_job_type_on_launch: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Scenario
+          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
           required: true
           type: text
           variable: resilience_scenario
@@ -1263,6 +1451,15 @@ controller_workflows:
           required: false
           type: text
           variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may transactions fail?
+          question_description: Needed with several gateways, because only one gateway can hold its clients
+          required: false
+          type: text
+          variable: resilience_accept_unheld
           min: 0
           max: 1024
           default: ''
@@ -1319,6 +1516,15 @@ controller_workflows:
           max: 1024
           default: ''
           choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
     simplified_workflow_nodes:
       - identifier: act
         unified_job_template: 'Resilience: failover (without approval)'
@@ -1332,6 +1538,92 @@ controller_workflows:
           - act
       - identifier: plan
         unified_job_template: 'Resilience: failover (without approval)'
+        job_type: check
+        success_nodes:
+          - approval 1
+  - name: 'Resilience: failover that may lose data'
+    description: 'Failover: the primary is lost.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may data be lost?
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why promote without proof of the fence?
+          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          required: false
+          type: text
+          variable: resilience_accept_unfenced
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Member to promote
+          question_description: 'Empty: the best standby'
+          required: false
+          type: text
+          variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    simplified_workflow_nodes:
+      - identifier: act
+        unified_job_template: 'Resilience: failover that may lose data (without approval)'
+        job_type: run
+      - identifier: approval 2
+        approval_node:
+          name: 'Resilience: failover that may lose data: approval 2'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - act
+      - identifier: approval 1
+        approval_node:
+          name: 'Resilience: failover that may lose data: approval 1'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - approval 2
+      - identifier: plan
+        unified_job_template: 'Resilience: failover that may lose data (without approval)'
         job_type: check
         success_nodes:
           - approval 1
@@ -1372,10 +1664,37 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that only the lost region had are lost. The report shows the reason
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
           required: true
           type: text
           variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why promote without proof of the fence?
+          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          required: false
+          type: text
+          variable: resilience_accept_unfenced
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Member to promote
+          question_description: 'Empty: the best standby'
+          required: false
+          type: text
+          variable: resilience_candidate
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Lost primary
+          question_description: Needed if several members do not answer
+          required: false
+          type: text
+          variable: resilience_lost_primary
           min: 0
           max: 1024
           default: ''
@@ -1470,6 +1789,15 @@ controller_workflows:
           required: true
           type: text
           variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may transactions fail?
+          question_description: Needed with several gateways, because only one gateway can hold its clients
+          required: false
+          type: text
+          variable: resilience_accept_unheld
           min: 0
           max: 1024
           default: ''
@@ -1927,7 +2255,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects
+          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
           required: true
           type: text
           variable: resilience_scenario
@@ -1948,6 +2276,66 @@ controller_workflows:
           - act
       - identifier: plan
         unified_job_template: 'Resilience: drill (without approval)'
+        job_type: check
+        success_nodes:
+          - approval 1
+  - name: 'Resilience: drill that may lose data'
+    description: 'Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and
+      the result is judged.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Scenario
+          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          required: true
+          type: text
+          variable: resilience_scenario
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    simplified_workflow_nodes:
+      - identifier: act
+        unified_job_template: 'Resilience: drill that may lose data (without approval)'
+        job_type: run
+      - identifier: approval 2
+        approval_node:
+          name: 'Resilience: drill that may lose data: approval 2'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - act
+      - identifier: approval 1
+        approval_node:
+          name: 'Resilience: drill that may lose data: approval 1'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - approval 2
+      - identifier: plan
+        unified_job_template: 'Resilience: drill that may lose data (without approval)'
         job_type: check
         success_nodes:
           - approval 1

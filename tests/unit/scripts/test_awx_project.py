@@ -12,7 +12,11 @@ import pytest
 import yaml
 from awx_project import FOLDER, JOBS, QUESTIONS, TOP, playbooks, project
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import Subject
+from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import (
+    CONTAINS,
+    LOSING_SCENARIOS,
+    Subject,
+)
 
 #: As awx/main/utils/ansible.py of AWX 24.6.1 finds playbooks.
 LISTED = re.compile(r"^\s*?-?\s*?(?:hosts|(?:ansible\.builtin\.)?(?:include|import_playbook)):\s*?.*?$", re.MULTILINE)
@@ -41,6 +45,7 @@ def test_awx_lists_each_playbook_and_no_other_file() -> None:
 def test_the_playbook_reads_each_answer_of_the_survey(job: t.Any) -> None:
     files = [TOP / "playbooks" / f"{job.playbook}.yml", *(TOP / "playbooks" / "tasks").glob("*.yml")]
     files += (TOP / "playbooks" / "incidents").glob("*.yml")
+    files += [TOP / "playbooks" / f"{name}.yml" for name in CONTAINS.get(job.playbook, ())]
     text = "\n".join(path.read_text(encoding="utf-8") for path in files)
     assert [name for name in job.questions if name not in text] == []
 
@@ -50,6 +55,39 @@ def test_a_job_has_as_many_approval_nodes_as_it_needs() -> None:
         given = dict.fromkeys(job.questions, "1")
         if job.approvals and job.playbook != "drill":
             assert Subject(job.playbook, "orders", given).needed <= job.approvals, job.title
+
+
+def can_be_launched(playbook: str, answers: dict[str, str]) -> bool:
+    """Whether a workflow takes exactly these answers, and has enough approvals. AWX takes no other variables."""
+    given = {"resilience_cluster", "resilience_confirm", *answers}
+    surveys = {one["name"]: one["survey_spec"]["spec"] for one in OBJECTS["controller_workflows"]}
+    return any(
+        {one["variable"] for one in surveys[job.title] if one["required"]}
+        <= given
+        <= {one["variable"] for one in surveys[job.title]}
+        for job in JOBS
+        if job.playbook == playbook and job.approvals >= Subject(playbook, "orders", answers).needed
+    )
+
+
+def test_a_workflow_takes_each_variable_that_a_refused_failover_asks_for() -> None:
+    page = (TOP / "docs" / "failover.md").read_text(encoding="utf-8")
+    advised = set(re.findall(r"`-e (resilience_\w+)=<", page))
+    assert "resilience_accept_unfenced" in advised
+    assert [name for name in sorted(advised) if not can_be_launched("failover", {name: "given"})] == []
+
+
+@pytest.mark.parametrize(
+    ("playbook", "answers"),
+    [
+        ("failover", {f"resilience_{name}": "given" for name in ("lost_region", "accept_loss", "accept_unfenced")}),
+        ("switchover", {"resilience_accept_unheld": "given"}),
+        ("failback", {"resilience_accept_unheld": "given"}),
+        *(("drill", {"resilience_scenario": name}) for name in sorted(LOSING_SCENARIOS)),
+    ],
+)
+def test_a_workflow_can_start_the_operation(playbook: str, answers: dict[str, str]) -> None:
+    assert can_be_launched(playbook, answers)
 
 
 def test_every_question_is_asked() -> None:
