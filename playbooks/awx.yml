@@ -16,7 +16,8 @@
     # The system log is no place for tokens.
     ansible_no_target_syslog: true
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
-    api: "{{ aap_hostname }}{{ lookup('ansible.builtin.env', 'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX') | default('/api/', true) }}v2"
+    api: "{{ aap_hostname.rstrip('/') }}{{ lookup('ansible.builtin.env', 'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX') | default('/api/', true) }}v2"
+    project_organization: "{{ controller_templates[0].organization }}"
     needed_playbooks: "{{ controller_templates | map(attribute='playbook') | unique }}"
   module_defaults:
     ansible.builtin.uri:
@@ -40,15 +41,34 @@
 
     - name: Check that resilience_evidence_key is a private key
       fraiseql.resilience.require:
-        that: key is file and 'PRIVATE KEY' in lookup('ansible.builtin.file', key)
+        that: key is file and 'PRIVATE KEY' in content
         message: "{{ key }} (resilience_evidence_key) is not a file with a private key, so jobs could not sign their evidence"
         next_step: create a key as in docs/evidence.md, or correct resilience_evidence_key. Then run this command again
-      vars:
+      vars: &key
         key: "{{ resilience_evidence_key | expanduser | realpath }}"
+        content: "{{ lookup('ansible.builtin.file', key) }}"
+        # In base64, the header of an OpenSSH key whose cipher is "none".
+        without_cipher: b3BlbnNzaC1rZXktdjEAAAAABG5vbmU
+
+    - name: Check that resilience_evidence_key has no passphrase
+      fraiseql.resilience.require:
+        that: without_cipher in content if 'OPENSSH PRIVATE KEY' in content else 'ENCRYPTED' not in content
+        message: "{{ key }} (resilience_evidence_key) has a passphrase, so jobs could not sign their evidence"
+        next_step: create a key without a passphrase as in docs/evidence.md, then run this command again
+      vars: *key
+
+    # Otherwise, the first approved failover would find out that jobs send their token only over TLS.
+    - name: Check that jobs can read approvals over TLS
+      fraiseql.resilience.require:
+        that: address is match('https://', ignorecase=true)
+        message: "Jobs would ask {{ address }} who approved them, but they need an address that begins with https://"
+        next_step: set aap_hostname, or resilience_awx_url for jobs only, to such an address. Then run this command again
+      vars:
+        address: "{{ resilience_awx_url | default(aap_hostname, true) }}"
 
     - name: Find the project in AWX
       ansible.builtin.uri:
-        url: "{{ api }}/projects/?name={{ resilience_awx_project | urlencode }}"
+        url: "{{ api }}/projects/?name={{ resilience_awx_project | urlencode }}&organization__name={{ project_organization | urlencode }}"
         status_code: [-1, 200, 401, 403, 404]
       register: projects
       check_mode: false
@@ -87,8 +107,10 @@
     - name: Check that AWX has the project
       fraiseql.resilience.require:
         that: projects.json.count == 1
-        message: "AWX has no project {{ resilience_awx_project }} that the owner of the token can see"
-        next_step: create the project in AWX as in docs/awx.md, or correct resilience_awx_project. Then run this command again
+        message: "AWX has no project {{ resilience_awx_project }} in the organization {{ project_organization }} that the owner of the token can see"
+        next_step: >-
+          create the project in AWX as in docs/awx.md, or correct resilience_awx_project or resilience_awx_organization. Then run this
+          command again
 
     - name: List the playbooks of the project
       ansible.builtin.uri:

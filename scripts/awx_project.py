@@ -264,7 +264,7 @@ def objects() -> Plain:
                 "organization": ORGANIZATION,
                 "credential_type": "Red Hat Ansible Automation Platform",
                 "inputs": {
-                    "host": "{{ resilience_awx_url | default(aap_hostname, true) }}",
+                    "host": f"{{{{ resilience_awx_url | default({API}, true) }}}}",
                     "oauth_token": "{{ resilience_awx_token }}",
                 },
                 "update_secrets": UPDATE_SECRETS,
@@ -286,6 +286,11 @@ def objects() -> Plain:
 
 
 ORGANIZATION = "{{ resilience_awx_organization | default('Default', true) }}"
+#: The gateway of Ansible Automation Platform has the API below another path. awx.awx reads this variable, too.
+API = (
+    "aap_hostname.rstrip('/') ~ (lookup('ansible.builtin.env', 'CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX')"
+    " | default('/api/', true)) ~ 'v2'"
+)
 #: AWX does not tell a secret, so an update would count as a change each time.
 UPDATE_SECRETS = "{{ resilience_awx_update_secrets | default(false) | bool }}"
 #: In infra.aap_configuration, "{  {" begins a template that AWX fills in, not Ansible.

@@ -35,7 +35,8 @@ controller_credentials:
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     credential_type: Red Hat Ansible Automation Platform
     inputs:
-      host: '{{ resilience_awx_url | default(aap_hostname, true) }}'
+      host: '{{ resilience_awx_url | default(aap_hostname.rstrip(''/'') ~ (lookup(''ansible.builtin.env'', ''CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX'')
+        | default(''/api/'', true)) ~ ''v2'', true) }}'
       oauth_token: '{{ resilience_awx_token }}'
     update_secrets: '{{ resilience_awx_update_secrets | default(false) | bool }}'
 controller_templates:

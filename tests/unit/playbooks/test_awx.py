@@ -8,6 +8,7 @@ from __future__ import annotations
 import http.server
 import json
 import re
+import subprocess
 import threading
 import typing as t
 from pathlib import Path
@@ -84,7 +85,9 @@ class Awx(http.server.ThreadingHTTPServer):
 class AwxAnswers(http.server.BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         known = self.headers["Authorization"] == "Bearer right"
-        found = [{"id": 7}] if self.path.endswith("name=Our%20databases") else []
+        # Another organization has a project of the same name.
+        found = [{"id": 7}, {"id": 8}] if "?name=Our%20databases" in self.path else []
+        found = found[:1] if self.path.endswith("&organization__name=Default") else found
         answer = (
             ["status.yml"] if self.path == "/api/v2/projects/7/playbooks/" else {"count": len(found), "results": found}
         )
@@ -104,12 +107,20 @@ class AwxAnswers(http.server.BaseHTTPRequestHandler):
         ({"aap_token": "expired"}, "refuses the token in aap_token (HTTP 401): it is wrong, or it expired"),
         ({"resilience_awx_token": "expired"}, "refuses the token in resilience_awx_token (HTTP 401)"),
         ({"resilience_evidence_key": "key.pub"}, "(resilience_evidence_key) is not a file with a private key"),
-        ({"aap_hostname": "http://127.0.0.1:0"}, "The API of AWX does not answer at http://127.0.0.1:0/api/v2"),
-        ({"resilience_awx_project": "Typo"}, "AWX has no project Typo that the owner of the token can see"),
+        ({"resilience_evidence_key": "locked"}, "(resilience_evidence_key) has a passphrase"),
+        ({"resilience_awx_url": ""}, "Jobs would ask http://127.0.0.1:"),
+        ({"aap_hostname": "http://127.0.0.1:0/"}, "The API of AWX does not answer at http://127.0.0.1:0/api/v2"),
+        (
+            {"resilience_awx_project": "Typo"},
+            "AWX has no project Typo in the organization Default that the owner of the token can see",
+        ),
         ({}, "The project Our databases lacks acknowledge.yml, availability_report.yml"),
     ],
 )
 def test_the_playbook_awx_names_what_is_wrong(tmp_path: Path, given: dict[str, str], said: str) -> None:
+    if given.get("resilience_evidence_key") == "locked":
+        locked = ["ssh-keygen", "-q", "-t", "ed25519", "-a", "1", "-N", "passphrase", "-f", tmp_path / "locked"]
+        subprocess.run(locked, check=True)
     awx = Awx()
     usual: dict[str, t.Any] = {
         "aap_hostname": f"http://127.0.0.1:{awx.server_address[1]}",
@@ -119,6 +130,7 @@ def test_the_playbook_awx_names_what_is_wrong(tmp_path: Path, given: dict[str, s
         "resilience_awx_inventory": "Ours",
         "resilience_awx_project": "Our databases",
         "resilience_awx_token": "right",
+        "resilience_awx_url": "https://awx.example.org",
         "resilience_cluster": "orders",
         "resilience_evidence_key": str(make_key(tmp_path / "key")),
     }
@@ -128,3 +140,14 @@ def test_the_playbook_awx_names_what_is_wrong(tmp_path: Path, given: dict[str, s
     awx.server_close()
     assert ended.returncode != 0
     assert said in " ".join(ended.stdout.split()), ended.stdout + ended.stderr
+
+
+def test_jobs_read_approvals_through_the_gateway_of_the_automation_platform(tmp_path: Path) -> None:
+    shown = {"ansible.builtin.debug": {"msg": "{{ controller_credentials[1].inputs.host }}"}}
+    objects = str(PLAYBOOKS.parent / "awx" / "controller" / "objects.yml")
+    play = {"hosts": "localhost", "gather_facts": False, "vars_files": [objects], "tasks": [shown]}
+    (tmp_path / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}")
+    (tmp_path / "own.yml").write_text(yaml.safe_dump([play]))
+    prefix = {"CONTROLLER_OPTIONAL_API_URLPATTERN_PREFIX": "/api/controller/"}
+    ended = played(tmp_path, "own.yml", "-e", "aap_hostname=https://aap.example.org/", **prefix)
+    assert '"https://aap.example.org/api/controller/v2"' in ended.stdout, ended.stdout + ended.stderr
