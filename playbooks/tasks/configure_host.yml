@@ -49,6 +49,10 @@
         apply:
           delegate_to: "{{ observer }}"
 
+    - name: configure_host | Check that the application's own role can log in after the change
+      ansible.builtin.include_tasks: configure_login.yml
+      when: resilience_client_login | default({}, true) | length > 0
+
     # A service still answers for a moment after the signal to reload a file that ends it.
     - name: configure_host | Check that the application is still ready
       ansible.builtin.include_role:

@@ -156,6 +156,23 @@ def test_a_bad_change_is_undone_on_every_host(
     assert report["verdict"] == "failed"
 
 
+def test_a_rule_that_rejects_only_the_application_never_reaches_the_primary(lab: Lab, tmp_path: Path) -> None:
+    login = {"user": "till", "password": "a password with spaces", "database": "postgres"}
+    before = configurations(lab)
+    lab.sql(lab.primary, f"CREATE ROLE till LOGIN PASSWORD '{login['password']}' IN ROLE resilience_clients")
+    try:
+        played = configure(
+            lab, tmp_path, resilience_client_login=login, postgresql_hba_entries=["hostssl all +till all reject"]
+        )
+    finally:
+        lab.sql(lab.primary, "DROP ROLE till")
+    assert played.rc != 0
+    refused = re.search(r"cannot log in or write: (\S+): [^;]*?pg_hba.conf rejects", played.said)
+    assert refused, played.said[-3000:]
+    assert refused[1] in lab.standbys
+    assert configurations(lab) == before
+
+
 def test_the_hosts_undo_the_change_of_a_killed_run(lab: Lab, tmp_path: Path) -> None:
     before = configurations(lab)
     first = lab.standbys[0]

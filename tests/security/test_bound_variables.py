@@ -39,8 +39,10 @@ HARMLESS: t.Final = frozenset({
     "resilience_probe_clients", "resilience_probe_database", "resilience_probe_interval_seconds",
     "resilience_secure_logging", "resilience_verify_directory", "resilience_verify_hashed_bytes",
     "resilience_verify_host", "resilience_verify_keep", "resilience_verify_level", "resilience_verify_repo",
-    # The tasks of status and of fleets, which lie beside those of drills.
-    "resilience_client_gateways", "resilience_client_login", "resilience_client_timeout", "resilience_fleet",
+    # One more client that tests a change. It changes nothing.
+    "resilience_client_gateways", "resilience_client_login", "resilience_client_timeout",
+    # The tasks of fleets, which lie beside those of drills.
+    "resilience_fleet",
     "resilience_fleet_directory", "resilience_fleet_parallel", "resilience_fleet_verify_timeout",
     "resilience_objectives_default", "resilience_verification_days",
     # Metrics about the configuration.
