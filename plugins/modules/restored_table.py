@@ -185,6 +185,10 @@ tables:
     not_compared:
       description: Why the tables were not compared. Empty if they were.
       type: str
+    changed_columns:
+      description: Columns that only one table has, or that have another type now. They are not compared and not merged.
+      type: list
+      elements: str
     broken_references:
       description: >-
         For each foreign key to another table, the number of restored rows without a partner (C(rows)), and the keys of

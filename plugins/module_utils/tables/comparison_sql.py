@@ -23,6 +23,13 @@ def shared(restored: Definition, present: Definition) -> list[str]:
     ]
 
 
+def left_out(restored: Definition, present: Definition) -> list[str]:
+    """The stored columns that only one table has, or that have another type now."""
+    stored = [one["name"] for table in (restored, present) for one in table["columns"] if one["generated"] == ""]
+    both = shared(restored, present)
+    return [name for name in dict.fromkeys(stored) if name not in both]
+
+
 def comparable(restored: Definition, present: Definition) -> bool:
     return bool(restored["key"]) and {column for column, _equal in restored["key"]} <= set(shared(restored, present))
 
@@ -100,20 +107,40 @@ def _differ(restored: Definition, present: Definition, columns: t.Sequence[str] 
 
 def merged(restored: Definition, present: Definition) -> dict[str, str]:
     """SQL for the user that copies restored rows into the present table, by purpose."""
+    # PostgreSQL then refuses the statement. Otherwise, it would silently skip the rows that a policy hides.
+    complete = "SET row_security = off;\n" if present["owner_has_policies"] else ""
+    return {purpose: complete + sql for purpose, sql in _merges(restored, present).items()}
+
+
+def _advanced(restored: Definition, present: Definition) -> t.Iterator[str]:
+    """SQL that moves restarted sequences past the restored rows. Otherwise, clients would get duplicate keys."""
+    then = {one["column"]: one["last"] for one in restored["sequences"]}
+    for one in present["sequences"]:
+        last = then.get(one["column"])
+        if last is not None and not one["cycle"] and (one["last"] is None or (last - one["last"]) * one["step"] > 0):
+            behind = f"last_value {'<=' if one['step'] > 0 else '>='} {last}"
+            yield f"SELECT pg_catalog.setval({literal(one['text'])}, {last}) FROM {one['text']} WHERE {behind};\n"
+
+
+def _merges(restored: Definition, present: Definition) -> dict[str, str]:
     columns, keys = shared(restored, present), [name for name, _equal in restored["key"] or []]
     listed = ", ".join(map(quoted, columns))
     always = {column["name"] for column in present["columns"] if column["identity"] == "a"}
     now, then = present["text"], restored["text"]
-    copied = (
+    copied = "".join(_advanced(restored, present)) + (
         f"INSERT INTO {now} ({listed}){' OVERRIDING SYSTEM VALUE' if always else ''}\n  SELECT {listed} FROM {then}"
     )
     if not comparable(restored, present):
+        columns_now = {one["name"] for one in present["columns"] if one["generated"] == ""}
         # With foreign keys, also to a parent or a partition, the DELETE could remove rows of other tables.
-        if not columns or present["referenced"]:
+        # A column that is not copied would lose its values in all rows.
+        if not columns or present["referenced"] or columns_now - set(columns):
             return {}
         return {"replace all rows": f"BEGIN;\nDELETE FROM {alone(present)};\n{copied};\nCOMMIT;"}
     changed = [name for name in columns if name not in always and name not in keys]
-    found = {"bring deleted rows back": f"{copied} ON CONFLICT ({', '.join(map(quoted, keys))}) DO NOTHING;"}
+    # ON CONFLICT would fire triggers for the rows that still exist, and refuses a deferrable key.
+    missing = f"NOT EXISTS (SELECT FROM {alone(present)} AS present WHERE {_same_key(restored)})"
+    found = {"bring deleted rows back": f"{copied} AS restored\n  WHERE {missing};"}
     if changed:
         names = ", ".join(map(quoted, changed))
         values = ", ".join(f"restored.{quoted(name)}" for name in changed)

@@ -280,6 +280,9 @@ SELECT coalesce(json_agg(DISTINCT told), '[]') FROM (
    WHERE classid = 'pg_class'::regclass AND objid = c.oid AND refclassid = 'pg_extension'::regclass
   UNION ALL SELECT format('publication %s', pubname)
     FROM pg_publication_tables WHERE schemaname = n.nspname AND tablename = c.relname
+  UNION ALL SELECT format('subscription %s', subname)
+    FROM pg_subscription_rel JOIN pg_subscription s ON s.oid = srsubid
+   WHERE srrelid IN (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid))
   UNION ALL SELECT pg_describe_object(used.classid, used.objid, 0)
     FROM pg_depend own JOIN pg_sequence ON own.classid = 'pg_class'::regclass AND seqrelid = own.objid
     JOIN pg_depend used ON used.refclassid = own.classid AND used.refobjid = seqrelid
@@ -294,7 +297,7 @@ SELECT coalesce(json_agg(json_build_object('parent', inhparent::regclass, 'child
 DEFINITION = f"""
 SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format('%I.%I', n.nspname, c.relname),
   'kind', c.relkind, 'persistence', c.relpersistence, 'comment', obj_description(c.oid, 'pg_class'),
-  'owner', c_owner.rolname,
+  'owner', c_owner.rolname, 'owner_has_policies', c.relrowsecurity AND c.relforcerowsecurity,
   'bytes', (SELECT coalesce(sum(pg_total_relation_size(relid)), pg_total_relation_size(c.oid))
               FROM pg_partition_tree(c.oid)),
   'access', (SELECT amname FROM pg_am WHERE pg_am.oid = c.relam),

@@ -388,6 +388,7 @@ def _answer(
         "restored": restored["text"],
         "comparison": comparison,
         "not_compared": why,
+        "changed_columns": [] if present is None else comparison_sql.left_out(restored, present),
         "broken_references": broken,
         "blocks_swap": blocked,
         "large_objects": pages,

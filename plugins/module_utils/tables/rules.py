@@ -246,6 +246,11 @@ def report(table: Table, time: str, found: t.Mapping[str, t.Any]) -> list[str]:
             f"Without a primary key, only the numbers of rows are compared: {counted['rows_then']} then,"
             f" {counted['rows_now']} now."
         )
+    if found["changed_columns"]:
+        lines.append(
+            "Columns were added, dropped or changed since then, and a swap undoes this. The comparison and the SQL that"
+            f" merges rows leave them out: {', '.join(found['changed_columns'])}."
+        )
     lines += [f"{name} could not be restored: {reason}." for name, reason in found["missing_parts"].items()]
     for name, broken in found["broken_references"].items():
         if broken["rows"] is None:

@@ -117,16 +117,31 @@ def not_kept(old: Definition, restored: Definition, present: Definition | None) 
         for one in [*keys, *(present or old)["referenced_by"]]
         if unchecked(one, one["definition"]) != one["definition"]
     ]
-    listed += [
-        f"ALTER TABLE {old['text']} ADD CONSTRAINT {quoted(one['name'])} {one['definition']};"
-        for one in (present or old)["constraints"]
-        if one["type"] == "f" and not one["inherited"] and one["name"] not in _names(old)
-    ]
+    listed += _newer(old, present) if present is not None else []
     listed += old["dependents"] if present is None else []
     listed += [
         f"objects and settings specific to partition {one['text']}" for one in old["partitions"] if not one["plain"]
     ]
     return list(dict.fromkeys(listed))
+
+
+def _newer(old: Definition, present: Definition) -> t.Iterator[str]:
+    """The columns, constraints and indexes that were added or changed after the target."""
+    then = {one["name"]: one for one in old["columns"]}
+    for one in present["columns"]:
+        if one["name"] not in then:
+            yield f"column {quoted(one['name'])}, with its values"
+        elif one != then[one["name"]]:
+            yield f"the current definition of column {quoted(one['name'])}"
+    known = {one["definition"].removesuffix(" NOT VALID") for one in old["constraints"]}
+    for one in present["constraints"]:
+        if not one["inherited"] and one["definition"].removesuffix(" NOT VALID") not in known:
+            yield f"ALTER TABLE {old['text']} ADD CONSTRAINT {quoted(one['name'])} {one['definition']};"
+    indexed = {(one["unique"], one["rest"]) for one in old["indexes"]}
+    for one in present["indexes"]:
+        if (one["unique"], one["rest"]) not in indexed:
+            unique = "UNIQUE " if one["unique"] else ""
+            yield f"CREATE {unique}INDEX {quoted(one['name'])} ON {old['text']} {one['rest']};"
 
 
 def _kept(old: Definition, restored: Definition, present: Definition | None) -> list[str]:

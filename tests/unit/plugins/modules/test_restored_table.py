@@ -243,6 +243,7 @@ def test_a_swap_leaves_out_what_needs_a_new_column(site: Site) -> None:
     found = site.restore("shop.public.payment")
     assert "COMMENT ON COLUMN public.payment.note IS 'a new column';" in found["not_kept"]
     site.ask(found["swap"].replace("COMMIT;", "ROLLBACK;"))
+    assert rules.report(rules.Table("shop", "public", "payment"), "then", found)[2].endswith("leave them out: note.")
 
 
 def test_a_partition_returns(site: Site) -> None:
@@ -526,3 +527,79 @@ def test_a_replaced_table_neither_blocks_a_delete_nor_loses_rows(site: Site) -> 
     assert site.ask("DELETE FROM home; TABLE pet_replaced") == "1|1"
     site.ask("".join(swap_sql.not_kept(old, restored, present)))
     assert site.ask("SELECT count(*) FROM pg_constraint WHERE conrelid = 'pet'::regclass") == "2"
+
+
+def changed(site: Site, name: str, columns: str, since: str) -> tuple[t.Any, t.Any, t.Any]:
+    """The definitions of a table with two rows: before the script ``since``, of its restored copy, and afterwards."""
+    cluster = site.cluster
+    server = LocalServer(str(cluster.bin), str(cluster.folder), cluster.port, "postgres", command.run)
+    for one in (name, f"{name}_restored"):
+        site.ask(f"CREATE TABLE {one} ({columns}); INSERT INTO {one} (note) VALUES ('a'), ('b')")
+    old = facts.read(server, "shop", "public", name)
+    site.ask(since.format(name))
+    return old, facts.read(server, "shop", "public", f"{name}_restored"), facts.read(server, "shop", "public", name)
+
+
+@pytest.mark.parametrize(
+    ("name", "key", "part"),
+    [
+        ("restarted", "serial PRIMARY KEY", "bring deleted rows back"),
+        ("deferred", "int GENERATED ALWAYS AS IDENTITY PRIMARY KEY DEFERRABLE", "bring deleted rows back"),
+        ("keyless", "serial UNIQUE", "replace all rows"),
+    ],
+)
+def test_clients_get_new_numbers_after_a_merge(site: Site, name: str, key: str, part: str) -> None:
+    _old, restored, present = changed(site, name, f"id {key}, note text", "TRUNCATE {} RESTART IDENTITY")
+    merge = comparison_sql.merged(restored, present)[part]
+    inserted = f"INSERT INTO {name} (note) VALUES ('c') RETURNING 'new', id;"
+    assert re.findall(r"new\|(\d+)", site.ask(f"{merge} {inserted} {merge} {inserted}")) == ["3", "4"]
+
+
+def test_a_merge_fires_no_trigger_for_rows_that_still_exist(site: Site) -> None:
+    since = """DELETE FROM {0} WHERE id = 2; CREATE TABLE charged (id int);
+CREATE FUNCTION charge() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO charged SELECT new.id; RETURN new; END';
+CREATE TRIGGER charge BEFORE INSERT ON {0} FOR EACH ROW EXECUTE FUNCTION charge()"""
+    _old, restored, present = changed(site, "sale", "id serial PRIMARY KEY, note text", since)
+    site.ask(comparison_sql.merged(restored, present)["bring deleted rows back"])
+    assert site.ask("TABLE charged") == "2"
+
+
+def test_a_merge_fails_if_a_policy_hides_rows_from_the_owner(site: Site) -> None:
+    since = """UPDATE {0} SET note = 'wrong'; CREATE POLICY first ON {0} USING (id = 1);
+ALTER TABLE {0} ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY"""
+    _old, restored, present = changed(site, "tenant", "id serial PRIMARY KEY, note text", since)
+    with pytest.raises(AssertionError, match="NO FORCE ROW LEVEL SECURITY"):
+        site.ask(comparison_sql.merged(restored, present)["bring old values back"])
+
+
+def test_no_merge_is_advised_that_gives_all_rows_other_keys(site: Site) -> None:
+    _old, restored, present = changed(
+        site, "wide", "id serial PRIMARY KEY, note text", "ALTER TABLE {} ALTER id TYPE int8"
+    )
+    assert comparison_sql.merged(restored, present) == {}
+
+
+def test_a_swap_lists_what_a_migration_has_added(site: Site) -> None:
+    since = """ALTER TABLE {0} ADD paid bool, ALTER note SET DEFAULT 'none', ADD CONSTRAINT short CHECK (note < 'x');
+CREATE UNIQUE INDEX by_note ON {0} (note)"""
+    old, restored, present = changed(site, "migrated", "id serial PRIMARY KEY, note text", since)
+    assert swap_sql.not_kept(old, restored, present) == [
+        "the current definition of column note",
+        "column paid, with its values",
+        "ALTER TABLE public.migrated ADD CONSTRAINT short CHECK ((note < 'x'::text));",
+        "CREATE UNIQUE INDEX by_note ON public.migrated USING btree (note);",
+    ]
+
+
+def test_a_table_of_a_subscription_is_not_swapped(site: Site) -> None:
+    """The subscription would skip all changes of the new table, without an error."""
+    old, _restored, _present = changed(site, "fed", "note text", "")
+    site.ask(
+        """CREATE SUBSCRIPTION feed CONNECTION '' PUBLICATION far WITH (connect = false, slot_name = NONE);
+        INSERT INTO pg_subscription_rel SELECT oid, 'fed'::regclass, 'r' FROM pg_subscription""",
+        "postgres",
+    )
+    member = json.loads((site.cluster.folder / "member.json").read_text())
+    present = facts.read(LocalServer.of(member, command.run), "shop", "public", "fed")
+    site.ask("DROP SUBSCRIPTION feed", "postgres")
+    assert swap_sql.blocking(old, present) == ["subscription feed"]
