@@ -12,11 +12,12 @@
     files:
       - dest: "{{ hostvars[observer].backup_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/resilience_configuration.prom"
         content: |
-          # HELP resilience_configuration_differs 1 if the playbook configure would change the host, finds an error, or cannot reach it.
+          # HELP resilience_configuration_differs 1 if the host differs from the inventory, has an error, or cannot be reached.
           # TYPE resilience_configuration_differs gauge
           {% for host in ansible_play_hosts_all %}
           resilience_configuration_differs{host="{{ host }}"} {{
             (host not in ansible_play_hosts or hostvars[host].configure_refused is defined or hostvars[host].configure_missing | length > 0
+             or hostvars[host].configure_listed.unexpected | default([]) | length > 0
              or hostvars[host].ansible_facts.resilience_differs | default(false)) | int }}
           {% endfor %}
           # HELP resilience_configuration_checked_timestamp_seconds When the hosts were compared with the inventory.

@@ -940,11 +940,12 @@ groups:
           summary: >-
             The configuration of {{ $labels.instance }} differs from the inventory
           description: >-
-            A file was changed by hand, the inventory was changed but not applied, or it has an error. The last
-            scheduled run of the playbook configure found this, or could not reach the host.
+            A file or a setting was changed by hand, the inventory was changed but not applied, or it has an error. The
+            last scheduled run of the playbook configure found this, or could not reach the host.
           next: >-
             Run the playbook configure with --check --diff to see the difference, and without these options to apply
-            the inventory. The alert ends after the next scheduled run.
+            the inventory. If it names a setting that is not in the inventory, add the setting there, or remove it from
+            the host. The alert ends after the next scheduled run.
           runbook_url: docs/alerts.md#configurationdrifts
       - alert: CertificateExpires
         expr: min by (cluster, instance) (probe_ssl_earliest_cert_expiry) - time() < 21 * 86400

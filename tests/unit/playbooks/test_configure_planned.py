@@ -49,6 +49,8 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     hosts = {name: {"wanted": text} for name, text in wanted.items()}
     if "lost" in hosts:
         hosts["lost"] |= {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": "1"}
+    if "tuned" in hosts:
+        hosts["tuned"]["configure_listed"] = {"unexpected": ["fsync in postgresql.auto.conf"]}
     for name in wanted:
         (folder / name).write_text("good")
         (folder / name).chmod(0o644)
@@ -69,11 +71,12 @@ def test_only_hosts_with_a_change_are_changed_and_none_if_one_has_an_error(tmp_p
 
 def test_a_scheduled_check_reports_hosts_that_differ_and_changes_none(tmp_path: Path) -> None:
     schedule = ("--check", "-e", "resilience_configure_report=true")
-    hosts, said = changed(tmp_path / "good", *schedule, one="good", two="good and new", three="wrong", lost="good")
+    wanted = {"one": "good", "two": "good and new", "three": "wrong", "lost": "good", "tuned": "good"}
+    hosts, said = changed(tmp_path / "good", *schedule, **wanted)
     assert hosts == set()
     metrics = (tmp_path / "good/resilience_configuration.prom").read_text()
     differs = re.findall(r'^resilience_configuration_differs{host="(\w+)"} (\d)$', metrics, re.MULTILINE)
-    assert dict(differs) == {"one": "0", "two": "1", "three": "1", "lost": "1"}, said
+    assert dict(differs) == {"one": "0", "two": "1", "three": "1", "lost": "1", "tuned": "1"}, said
     assert re.search(r"^resilience_configuration_checked_timestamp_seconds \d{10}\n\Z", metrics, re.MULTILINE)
     # The error is reported, and then ends the run as before.
     assert "found an error in the new content" in said and re.search(r"three .* failed=1 ", said), said
