@@ -14,7 +14,21 @@ from pathlib import Path
 
 import pytest
 from advice_faults import changed, stopped
-from following import Case, Fault, Record, Scene, command, follow, followed, healthy, places, play, staged, tasks
+from following import (
+    Case,
+    Fault,
+    Record,
+    Scene,
+    command,
+    follow,
+    followed,
+    healthy,
+    module,
+    places,
+    play,
+    staged,
+    tasks,
+)
 from lab_hosts import Lab, eventually
 
 SITE = "site"
@@ -92,6 +106,13 @@ def second_primary(scene: Scene) -> t.Iterator[None]:
 REPLICATION_CHECK = {"ansible.builtin.include_role": {"name": "fraiseql.resilience.replication", "tasks_from": "check"}}
 MARK = "${data/var?lib/etc}.half-made"
 HALF_MADE = changed("far", f"touch {MARK}", f"rm {MARK}")
+#: The edit stays until the advised command replaces the file.
+LOWERED = changed(
+    "near",
+    "sed -i 's/^max_connections = .*/max_connections = 150/' ${data/var?lib/etc}/conf.d/resilience.conf;"
+    " systemctl reload 'postgresql@*'",
+    "true",
+)
 MINE = tasks("near", "", trial("armed", "advice"), trial("confirmed", "advice"))
 CASES = (
     Case(other_run("armed", "confirmed"), name="other_run_at_work", asks=(MINE,)),
@@ -104,6 +125,7 @@ CASES = (
     Case(changed("far", CHECKSUMS.format("--disable") + RESTART, CHECKSUMS.format("--enable") + RESTART),
          name="checksums_off", asks=(play("configure", SITE, around=HALF_MADE), play(SITE))),
     Case(second_primary, asks=(play(SITE), tasks("members", "status", REPLICATION_CHECK))),
+    Case(LOWERED, name="lowered_by_hand", asks=(module("near", "configure", "configuration", state="effective"),)),
     Case(primary_larger, asks=(play("runbooks.replay_paused.respond", SITE),)),
 )  # fmt: skip
 
