@@ -8,6 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import slow_series
+from following import staged
 from rounds import Bench, region_diverged
 
 FOLDER = Path(__file__).resolve().parents[2] / "build" / "acceptance" / "slow"
@@ -29,4 +30,6 @@ def test_each_check_finds_its_fault(bench: Bench) -> None:
 
 
 def test_an_incident_escalates_and_its_review_tells_what_was_done(bench: Bench) -> None:
-    bench.play("drill", scenario="incident")
+    # In the other region, the primary has no synchronous standby, so its crash can lose rows.
+    with staged(bench.lab, bench.folder, at_home=True):
+        bench.play("drill", scenario="incident")

@@ -485,7 +485,8 @@ def _safety(sets: Sets, unsafe: int, whole: bool) -> Check:
         reason = (
             f"{unsafe} commits were acknowledged without their standby; none was lost, but only by chance"
             if unsafe
-            else "no commit was acknowledged without a synchronous standby, but the ledger cannot prove this"
+            else "the ledger cannot prove that no commit skipped its wait for a synchronous standby"
         )
         return Check(name, Verdict.UNKNOWN, reason)
-    return Check(name, Verdict.PASSED, "a synchronous standby confirmed every acknowledged commit")
+    # A primary without a synchronous standby waits for none, and clients cannot see that.
+    return Check(name, Verdict.PASSED, "no commit skipped or cancelled a configured wait for a synchronous standby")
