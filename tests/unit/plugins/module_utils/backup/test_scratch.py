@@ -186,5 +186,6 @@ def test_pgbackrest_is_not_given_the_names_of_system_databases(
 ) -> None:
     client = Mock(stanza="orders")
     request = scratch.Request(Mock(label="20261224-104705F"), 1, 1, time="2026-12-24 10:49:28+00", databases=databases)
+    (place.root / scratch.TABLESPACE_LINKS).mkdir(parents=True)
     scratch.Scratch(place.root, place, client, command.run).restore(request, timeout=1)
     assert [word for word in client.call.call_args.args if word.startswith("--db-include")] == named
