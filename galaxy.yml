@@ -22,6 +22,8 @@ dependencies:
 # A user needs meta/, plugins/, roles/, playbooks/ and the pages of docs/; the rest is for those who change the collection.
 # .ansible-lint stays, because Galaxy's linter needs its variables.
 build_ignore:
+  - after.json
+  - before.json
   - .ansible
   - .ci
   - .gitattributes
