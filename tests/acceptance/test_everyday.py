@@ -81,7 +81,8 @@ def test_a_member_is_removed_and_a_standby_is_added(lab: Lab, bench: Bench, tmp_
             lab.said(member, drop.replace("pg_a2", slot))
             assert [slot] not in lab.sql(member, "SELECT slot_name FROM pg_replication_slots")
         hosts = ("primary", "far", "repository", "observer")
-        left = {host: scene.said(host, f"grep -rlsw {gone} {FOLDERS}; true") for host in hosts}
+        # The runbooks use the lab's names as examples.
+        left = {host: scene.said(host, f"grep -rlsw --exclude=runbooks.json {gone} {FOLDERS}; true") for host in hosts}
         bench.play("lab_up")
         played(bench, *recipe("Add a standby"))
         assert eventually(lambda: healthy(lab), seconds=120)
