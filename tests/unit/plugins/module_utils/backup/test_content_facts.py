@@ -57,6 +57,8 @@ def copy(protected: Protected, manifest: dict[str, t.Any]) -> t.Iterator[LocalSe
         one.restore(scratch.Request(backup, lsn_number(protected.lsn), 1), timeout=60)
         with scratch_server.started(one, manifest["cluster"]["settings"], workers=2) as server:
             server.await_answer(timeout=60)
+            # One test drops a tablespace, which a copy normally cannot do.
+            (one.folder / scratch.TABLESPACE_LINKS).chmod(0o700)
             yield server.sql
 
 
