@@ -17,7 +17,8 @@
           {% for host in ansible_play_hosts_all %}
           resilience_configuration_differs{host="{{ host }}"} {{
             (host not in ansible_play_hosts or hostvars[host].configure_refused is defined or hostvars[host].configure_missing | length > 0
-             or hostvars[host].configure_listed.unexpected | default([]) | length > 0
+             or 'postgresql' in hostvars[host].configure_roles | default([])
+             and hostvars[host].configure_listed.unexpected | default(['unknown']) | length > 0
              or hostvars[host].ansible_facts.resilience_differs | default(false)) | int }}
           {% endfor %}
           # HELP resilience_configuration_checked_timestamp_seconds When the hosts were compared with the inventory.

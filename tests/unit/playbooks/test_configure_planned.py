@@ -23,6 +23,8 @@ WRITTEN = {
         }]
     }
 }  # fmt: skip
+#: What members answer about settings that are not in the inventory.
+LISTED = {"plain": {"unexpected": []}, "tuned": {"unexpected": ["fsync"]}, "silent": {"msg": "no answer"}}
 CHANGED = {"ansible.builtin.copy": {"content": "", "dest": "{{ playbook_dir }}/{{ inventory_hostname }}.changed"}}
 
 
@@ -50,7 +52,8 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     if "lost" in hosts:
         hosts["lost"] |= {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": "1"}
     if "tuned" in hosts:
-        hosts["tuned"]["configure_listed"] = {"unexpected": ["fsync in postgresql.auto.conf"]}
+        for name, listed in LISTED.items():
+            hosts[name] |= {"configure_roles": ["postgresql"], "configure_listed": listed}
     for name in wanted:
         (folder / name).write_text("good")
         (folder / name).chmod(0o644)
@@ -71,12 +74,12 @@ def test_only_hosts_with_a_change_are_changed_and_none_if_one_has_an_error(tmp_p
 
 def test_a_scheduled_check_reports_hosts_that_differ_and_changes_none(tmp_path: Path) -> None:
     schedule = ("--check", "-e", "resilience_configure_report=true")
-    wanted = {"one": "good", "two": "good and new", "three": "wrong", "lost": "good", "tuned": "good"}
+    wanted = {"one": "good", "two": "good and new", "three": "wrong", "lost": "good", **dict.fromkeys(LISTED, "good")}
     hosts, said = changed(tmp_path / "good", *schedule, **wanted)
     assert hosts == set()
     metrics = (tmp_path / "good/resilience_configuration.prom").read_text()
     differs = re.findall(r'^resilience_configuration_differs{host="(\w+)"} (\d)$', metrics, re.MULTILINE)
-    assert dict(differs) == {"one": "0", "two": "1", "three": "1", "lost": "1", "tuned": "1"}, said
+    assert dict(differs) == {name: "0" if name in ("one", "plain") else "1" for name in wanted}, said
     assert re.search(r"^resilience_configuration_checked_timestamp_seconds \d{10}\n\Z", metrics, re.MULTILINE)
     # The error is reported, and then ends the run as before.
     assert "found an error in the new content" in said and re.search(r"three .* failed=1 ", said), said
