@@ -7,7 +7,7 @@
 #   … -e resilience_fleet_task_timeout=600      seconds that a host has for each task; 300 by default
 #
 # The playbook fails unless every cluster has passed. A cluster that cannot be read is unknown.
-- name: Choose the clusters and group their hosts
+- name: Choose the clusters and their hosts
   hosts: localhost
   gather_facts: false
   tasks:
@@ -17,41 +17,33 @@
         clusters: "{{ resilience_clusters | default(omit) }}"
       register: chosen
 
-    - name: Group the hosts by cluster and function
+    - name: Name the cluster of hosts that do not name it
       ansible.builtin.add_host:
-        name: "{{ item.name }}"
-        groups: "{{ item.groups }}"
-        resilience_cluster: "{{ item.cluster }}"
-      loop: "{{ chosen.hosts }}"
+        name: "{{ item.key }}"
+        resilience_cluster: "{{ item.value }}"
+      loop: "{{ chosen.hosts.nameless | dict2items }}"
       loop_control:
-        label: "{{ item.name }}"
+        label: "{{ item.key }}"
       changed_when: false
 
-- name: Read the state of each cluster from its observers
-  hosts: "{{ groups | select('match', 'resilience_observers_') | list }}"
+- name: Read the status of each cluster from observers and repository hosts
+  hosts: "{{ hostvars.localhost.chosen.hosts.asked | default([]) }}"
   gather_facts: false
   ignore_unreachable: true
   # Without it, a frozen host would hold up all clusters for ever.
-  timeout: &task_timeout "{{ resilience_fleet_task_timeout | default(300) }}"
+  timeout: "{{ resilience_fleet_task_timeout | default(300) }}"
+  vars: &cluster
+    status_hosts: "{{ hostvars.localhost.chosen.fleet.clusters[resilience_cluster] }}"
+    status_shown: false
   tasks:
-    - name: Read the cluster's state
-      ansible.builtin.import_tasks: tasks/status_observed.yml
-
-- name: Read the recovery window of each cluster
-  hosts: "{{ groups | select('match', 'resilience_repositories_') | list }}"
-  gather_facts: false
-  ignore_unreachable: true
-  timeout: *task_timeout
-  tasks:
-    - name: Read the recovery window and the forecast
-      ansible.builtin.import_tasks: tasks/status_stored.yml
+    - name: Read the cluster's status
+      ansible.builtin.import_tasks: tasks/status_read.yml
 
 - name: Judge the status of each cluster
   # The control node judges. The first observer only lends its variables, so it may be unreachable.
-  hosts: "{{ groups | select('match', 'resilience_observer_') | list }}"
+  hosts: "{{ hostvars.localhost.chosen.hosts.first_observers | default([]) }}"
   gather_facts: false
-  vars:
-    status_shown: false
+  vars: *cluster
   tasks:
     - name: Judge the cluster's status, or keep the error for the summary
       block:

@@ -14,26 +14,26 @@
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 
-- name: Read the cluster's state from all observers
-  hosts: "resilience_observers_{{ resilience_cluster | default('') }}"
-  gather_facts: false
-  ignore_unreachable: true
-  tasks:
-    - name: Read the cluster's state
-      ansible.builtin.import_tasks: tasks/status_observed.yml
-
-- name: Read the recovery window of the repositories
+- name: Read the cluster's status from observers and repository hosts
   # A cluster that this collection did not set up may have no repository hosts.
-  hosts: "{{ groups['resilience_repositories_' ~ resilience_cluster | default('')] | default([]) }}"
+  hosts: >-
+    {{ ['resilience_observers_' ~ resilience_cluster | default(''), 'resilience_repositories_' ~ resilience_cluster | default('')]
+       | select('in', groups) }}
   gather_facts: false
   ignore_unreachable: true
+  vars: &cluster
+    status_hosts:
+      observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+      repositories: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) }}"
+      gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) }}"
   tasks:
-    - name: Read the recovery window and the forecast
-      ansible.builtin.import_tasks: tasks/status_stored.yml
+    - name: Read the cluster's status
+      ansible.builtin.import_tasks: tasks/status_read.yml
 
 - name: Show the cluster's status
   hosts: localhost
   gather_facts: false
+  vars: *cluster
   tasks:
     - name: Judge and show the cluster's status
       ansible.builtin.import_tasks: tasks/status_judged.yml

@@ -1,22 +1,23 @@
 ---
-# Imported on one host for each cluster by status and fleet_status. May have: status_shown. Registers: ready.
+# Imported on one host for each cluster by status and fleet_status. Needs: status_hosts. May have: status_shown.
+# Registers: ready.
 - name: status_judged | Judge the cluster's status
   vars:
     resilience_objectives_default: {rto_seconds: 3600, rpo_seconds: 300}
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
-    looked: "{{ observers | map('extract', hostvars) | selectattr('status_observed.cluster.verdict', 'defined') }}"
+    observers: "{{ status_hosts.observers }}"
+    looked: "{{ observers | map('extract', hostvars) | selectattr('status_read.cluster.verdict', 'defined') }}"
     # If one observer cannot reach a host, another observer may.
     observer: >-
-      {{ ((looked | rejectattr('status_observed.cluster.primary', 'none') + looked)
+      {{ ((looked | rejectattr('status_read.cluster.primary', 'none') + looked)
           | map(attribute='inventory_hostname') + observers) | first }}
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) | first | default('') }}"
+    repository: "{{ status_hosts.repositories | first | default('') }}"
   fraiseql.resilience.readiness_info:
     name: "{{ resilience_cluster }}"
-    writes: "{{ hostvars[observer].status_observed.writes | default(omit) }}"
+    writes: "{{ hostvars[observer].status_read.writes | default(omit) }}"
     monitored: "{{ hostvars[observer].resilience_monitoring | default(false) }}"
-    cluster: "{{ hostvars[observer].status_observed.cluster | default(omit) }}"
-    window: "{{ (hostvars[repository] | default({})).status_stored.window | default(omit) }}"
-    forecast: "{{ (hostvars[repository] | default({})).status_stored.forecast | default(omit) }}"
+    cluster: "{{ hostvars[observer].status_read.cluster | default(omit) }}"
+    window: "{{ (hostvars[repository] | default({})).status_read.window | default(omit) }}"
+    forecast: "{{ (hostvars[repository] | default({})).status_read.forecast | default(omit) }}"
     objectives: "{{ hostvars[observer].resilience_objectives | default(resilience_objectives_default) }}"
     directory: "{{ hostvars.localhost.resilience_evidence_directory | default(resilience_evidence_directory) | default('evidence') }}"
     verification_days: "{{ hostvars[observer].resilience_verification_days | default(omit) }}"

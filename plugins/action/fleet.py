@@ -67,7 +67,7 @@ class ActionModule(ActionBase):
                 next_variables={"resilience_cluster": None, "resilience_clusters": single},
             )
         fleet = chosen.choose([name.strip() for name in given["clusters"] if name.strip()], variables)
-        return {"changed": False, "fleet": fleet, "hosts": chosen.addressed(fleet)}
+        return {"changed": False, "fleet": fleet, "hosts": chosen.addressed(fleet, variables["hostvars"])}
 
     def _verified(self, given: Result, variables: Result) -> list[Entry]:
         for name in ("parallel", "timeout"):

@@ -18,6 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, sealed
 
 Result = dict[str, t.Any]
+PROGRAM: t.Final = piped.Program(status_facts.act)
 
 
 class ActionModule(ActionBase):
@@ -47,5 +48,5 @@ class ActionModule(ActionBase):
         known = sealed.folders(Path(given["evidence"]).absolute(), f"*-drill-{given['cluster']}")
         usual = None if self._connection.transport == "local" else copies.DIRECTORY
         options = {**given, "known": [path.name for path in known], "copies": given["copies"] or usual}
-        answer = piped.call(self, status_facts.act, options, variables)
+        answer = piped.call(self, PROGRAM, options, variables)
         return answer or self._execute_module("fraiseql.resilience.status_info", options, task_vars=variables)

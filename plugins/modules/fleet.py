@@ -74,10 +74,11 @@ fleet:
   returned: with O(state=chosen)
   type: dict
 hosts:
-  description: Observers, repository hosts and gateways, each with C(name), C(cluster) and the C(groups) for playbooks.
+  description: >-
+    The hosts for a status. C(asked) lists observers and repository hosts, and C(first_observers) one observer of each
+    cluster. C(nameless) has the cluster of each asked host that lacks the variable C(resilience_cluster).
   returned: with O(state=chosen)
-  type: list
-  elements: dict
+  type: dict
 summary:
   description: The worst verdict, the number of clusters by verdict, and the clusters that need attention, in order.
   returned: unless O(state=chosen)

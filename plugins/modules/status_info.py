@@ -23,8 +23,9 @@ extends_documentation_fragment:
 options:
   function:
     description: >-
-      The host's function. Only V(observer) uses O(gateways), O(login), O(roles), O(timeout) and O(descriptor).
-    type: str
+      The host's functions. Only V(observer) uses O(gateways), O(login), O(roles), O(timeout) and O(descriptor).
+    type: list
+    elements: str
     required: true
     choices: [observer, repository]
   cluster:

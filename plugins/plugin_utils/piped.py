@@ -27,8 +27,12 @@ PACKAGE: t.Final = ".".join(packed.PACKAGE.parts)
 IMPORT: t.Final = re.compile(rf"from ({re.escape(PACKAGE)}[\w.]*) import (\([^)]*|.*)")
 #: What the host runs. Each name has a source text, which is empty for a package.
 PROGRAM: t.Final = """
+import gc
+# The program is short. Collecting garbage, and freeing all objects at its end, would take an eighth of its CPU time.
+gc.disable()
 import base64, importlib, importlib.machinery, json, os, sys, zlib
-sources, module, function, params = json.loads(zlib.decompress(base64.b64decode({payload!r})))
+params = json.loads(base64.b64decode({params!r}))
+sources, module, function = json.loads(zlib.decompress(base64.b64decode({payload!r})))
 
 class Sources:
     def find_spec(self, name, path, target=None):
@@ -40,11 +44,24 @@ class Sources:
 
 os.umask(0o022)
 sys.meta_path.insert(0, Sources())
-print(json.dumps(getattr(importlib.import_module(module), function)(params)))
+print(json.dumps(getattr(importlib.import_module(module), function)(params)), flush=True)
+os._exit(0)
 """
 
 
-def call(action: ActionBase, function: Callable[[Result], Result], params: Result, variables: Result) -> Result | None:
+class Program:
+    """A function with all sources that it needs. Create it when a plugin is loaded, so that hosts share this work."""
+
+    def __init__(self, function: Callable[[Result], Result]) -> None:
+        payload = json.dumps([_sources(function.__module__), function.__module__, function.__name__])
+        self._payload = base64.b64encode(zlib.compress(payload.encode(), 1))
+
+    def called_with(self, params: Result) -> bytes:
+        """A Python program that prints the function's result as JSON."""
+        return PROGRAM.format(payload=self._payload, params=base64.b64encode(json.dumps(params).encode())).encode()
+
+
+def call(action: ActionBase, program: Program, params: Result, variables: Result) -> Result | None:
     """The function's result on the host of ``action``. None without pipelining, or if the call has failed.
 
     After None, run the function as a module: Ansible then finds Python and explains errors. So the function must be
@@ -56,19 +73,13 @@ def call(action: ActionBase, function: Callable[[Result], Result], params: Resul
     python = "/usr/bin/python3" if named.startswith("auto") else named
     # -I: import nothing from the working directory. -S: the sources need only the standard library.
     command = shell.marked(f"{action._compute_environment_string()} {python} -I -S -")
-    ended = action._low_level_execute_command(command, in_data=program(function, params))
+    ended = action._low_level_execute_command(command, in_data=program.called_with(params))
     answer = shell.answer_in(str(ended["stdout"]))
     with contextlib.suppress(ValueError):
         if answer is not None and answer.rc == 0:
             return dict(json.loads(answer.stdout))
     action._display.vvv(f"{python} gave no result, so the module runs instead: {answer or ended}")
     return None
-
-
-def program(function: Callable[[Result], Result], params: Result) -> bytes:
-    """A Python program that prints the function's result as JSON."""
-    payload = json.dumps([_sources(function.__module__), function.__module__, function.__name__, params])
-    return PROGRAM.format(payload=base64.b64encode(zlib.compress(payload.encode(), 1))).encode()
 
 
 def _sources(module: str) -> dict[str, str]:

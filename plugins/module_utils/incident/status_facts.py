@@ -24,7 +24,7 @@ PARTS: t.Final = ("writes", "cluster", "window", "forecast", "problems")
 def argument_spec() -> Result:
     return {
         **client_write_options.argument_spec(),
-        "function": {"type": "str", "required": True, "choices": ["observer", "repository"]},
+        "function": {"type": "list", "elements": "str", "required": True, "choices": ["observer", "repository"]},
         "cluster": {"type": "str", "required": True},
         "stanza": {"type": "str"},
         "objectives": {"type": "dict", "default": {}},
@@ -72,9 +72,10 @@ def noted(problems: list[str], what: str) -> Iterator[None]:
 
 def act(params: Result) -> Result:
     found: Result = {"problems": []}
-    read = of_observer if params["function"] == "observer" else of_repository
-    with noted(found["problems"], "the status is incomplete"):
-        found.update(read(params))
+    for function in params["function"]:
+        read = of_observer if function == "observer" else of_repository
+        with noted(found["problems"], "the status is incomplete"):
+            found.update(read(params))
     if params["copies"]:
         with noted(found["problems"], "the evidence was not read"):
             found["folders"] = copies.missing(Path(params["copies"]), params["cluster"], ["drill"], params["known"])

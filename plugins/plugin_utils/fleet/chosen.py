@@ -12,7 +12,6 @@ from collections.abc import Mapping, Sequence
 
 from ansible.errors import AnsibleError
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inventory import Inventory
 
@@ -54,14 +53,21 @@ def choose(patterns: Sequence[str], variables: Mapping[str, t.Any]) -> Fleet:
     return {"clusters": {name: hosts for name, hosts in found.items() if name not in refused}, "refused": refused}
 
 
-def addressed(fleet: Fleet) -> list[dict[str, t.Any]]:
-    """Each host that a status needs, with its cluster and with the groups that playbooks address."""
-    return [
-        {"name": host, "groups": groups, "cluster": name}
-        for name, hosts in fleet["clusters"].items()
-        for host, groups in functions_rules.addressed(name, hosts).items()
-        if host in _needed(hosts)
-    ]
+def addressed(fleet: Fleet, hostvars: Mapping[str, t.Any]) -> dict[str, t.Any]:
+    """The hosts that the plays of a status address. Ansible would need seconds to add them to groups."""
+    clusters = fleet["clusters"]
+    # Observers come first, because they wait if clients cannot write. Meanwhile, the repository hosts can work.
+    asked = {
+        host: name
+        for function in ("observers", "repositories")
+        for name in clusters
+        for host in clusters[name][function]
+    }
+    return {
+        "asked": list(asked),
+        "first_observers": [hosts["observers"][0] for hosts in clusters.values()],
+        "nameless": {host: name for host, name in asked.items() if not hostvars[host].get("resilience_cluster")},
+    }
 
 
 def _read_hosts(

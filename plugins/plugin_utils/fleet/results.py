@@ -17,8 +17,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.fleet_rules import Attention, Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Prepared, Steps, events
 
-#: What playbooks/tasks/status_*.yml register on the hosts of each function.
-REGISTERED: t.Final = {"observers": "status_observed", "repositories": "status_stored"}
+#: What playbooks/tasks/status_read.yml registers.
+REGISTERED: t.Final = "status_read"
 NOT_RUN: t.Final = "Ansible ran no task on this host. --limit may exclude it"
 
 
@@ -30,7 +30,7 @@ def status(cluster: str, hosts: Mapping[str, Sequence[str]], hostvars: Mapping[s
     if "status" not in ready:
         return fleet_rules.unread("status", cluster, dict.fromkeys([ready["msg"], *errors]))
     for host in hosts["observers"]:
-        seen = hostvars[host].get(REGISTERED["observers"], {}).get("cluster", {}).get("cluster", cluster)
+        seen = hostvars[host].get(REGISTERED, {}).get("cluster", {}).get("cluster", cluster)
         if seen != cluster:
             return fleet_rules.unread("status", cluster, [f"{host} observes the cluster {seen}, not {cluster}"])
     return fleet_rules.of_status(ready["status"], ready["screen"], errors)
@@ -38,11 +38,10 @@ def status(cluster: str, hosts: Mapping[str, Sequence[str]], hostvars: Mapping[s
 
 def _errors(hosts: Mapping[str, Sequence[str]], hostvars: Mapping[str, t.Any]) -> Iterator[str]:
     """Why hosts gave no answer, or only a part of it."""
-    for function, name in REGISTERED.items():
-        for host in hosts[function]:
-            answer = hostvars[host].get(name, {"msg": NOT_RUN})
-            for problem in answer.get("problems", [answer.get("msg", "no answer")]):
-                yield f"{host}: {str(problem).removeprefix('Task failed: ')}"
+    for host in dict.fromkeys([*hosts["observers"], *hosts["repositories"]]):
+        answer = hostvars[host].get(REGISTERED, {"msg": NOT_RUN})
+        for problem in answer.get("problems", [answer.get("msg", "no answer")]):
+            yield f"{host}: {str(problem).removeprefix('Task failed: ')}"
 
 
 def verification(cluster: str, steps: Steps, seconds: int, *, check: bool) -> Entry:

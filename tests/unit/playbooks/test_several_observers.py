@@ -40,15 +40,15 @@ def test_the_status_comes_from_an_observer_that_could_read_the_cluster(tmp_path:
         {
             "hosts": "localhost",
             "gather_facts": False,
-            "vars": {**answer["vars"], "resilience_cluster": name},
+            "vars": {**answer["vars"], "resilience_cluster": name, "status_hosts": {"observers": list(told)}},
             "tasks": [write],
         }
-        for name in CLUSTERS
+        for name, (told, _counts) in CLUSTERS.items()
     ]
     groups = {
         f"resilience_observers_{name}": {
             "hosts": {
-                host: {} if found is None else {"status_observed": {"cluster": found}} for host, found in told.items()
+                host: {} if found is None else {"status_read": {"cluster": found}} for host, found in told.items()
             }
         }
         for name, (told, _counts) in CLUSTERS.items()

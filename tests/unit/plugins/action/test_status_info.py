@@ -67,15 +67,18 @@ def test_each_way_returns_the_readable_parts_and_the_evidence(tmp_path: Path, ho
     assert [line == "-I" for line in python.with_suffix(".calls").read_text().splitlines()] == calls
 
 
-@pytest.mark.parametrize("function", ["observer", "repository"])
-def test_the_piped_program_needs_only_the_standard_library(function: str) -> None:
+def test_the_piped_program_needs_only_the_standard_library() -> None:
     params = status_facts.defaults(status_facts.argument_spec()) | {
-        "function": function,
+        "function": ["observer", "repository"],
         "cluster": "none",
         "descriptor": "/missing.json",
     }
-    printed = subprocess.check_output([sys.executable, "-I", "-S", "-"], input=piped.program(status_facts.act, params))
-    assert json.loads(printed).keys() == status_facts.act(params).keys()
+    program = piped.Program(status_facts.act).called_with(params)
+    found = json.loads(subprocess.check_output([sys.executable, "-I", "-S", "-"], input=program))
+    assert found.keys() == status_facts.act(params).keys()
+    # An error of one function does not stop the other.
+    assert "/missing.json" in found["problems"][0]
+    assert "window" in found
 
 
 def test_a_host_cannot_send_evidence_of_another_cluster(tmp_path: Path) -> None:

@@ -1,8 +1,12 @@
 ---
-# Imported on each observer by status and fleet_status. Registers: status_observed.
-- name: status_observed | Read the cluster's state, or report why the observer cannot
+# Imported on observers and repository hosts by status and fleet_status. Needs: status_hosts, the cluster's hosts by function.
+# Registers: status_read.
+- name: status_read | Read the cluster's status, or report why the host cannot
   vars:
-    gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort }}"
+    resilience_objectives_default: {rto_seconds: 3600, rpo_seconds: 300}
+    observes: "{{ inventory_hostname in status_hosts.observers }}"
+    stores: "{{ inventory_hostname in status_hosts.repositories }}"
+    gateways: "{{ status_hosts.gateways | sort }}"
     known_gateways: >-
       {%- set found = [] -%}
       {%- for host in gateways -%}
@@ -12,14 +16,14 @@
       {%- endfor -%}
       {{ found }}
   block:
-    - name: status_observed | Check whether clients can write through each gateway, and read every member
+    - name: status_read | Check whether clients can write, and read the members and the recovery window
       fraiseql.resilience.status_info:
-        function: observer
+        function: "{{ (['observer'] if observes else []) + (['repository'] if stores else []) }}"
         cluster: "{{ resilience_cluster }}"
         evidence: "{{ hostvars.localhost.resilience_evidence_directory | default(resilience_evidence_directory) | default(omit) }}"
         copies: "{{ resilience_evidence_copies_directory | default(omit) }}"
-        gateways: "{{ resilience_client_gateways | default(known_gateways) }}"
-        login: "{{ resilience_client_login | default(omit) }}"
+        gateways: "{{ resilience_client_gateways | default(known_gateways) if observes else omit }}"
+        login: "{{ resilience_client_login | default(omit) if observes else omit }}"
         roles: >-
           {%- set found = [] -%}
           {%- for user in gateways | map('extract', hostvars) | map(attribute='gateway_users', default=[]) | flatten -%}
@@ -27,8 +31,10 @@
           {%- endfor -%}
           {{ found | unique }}
         timeout: "{{ resilience_client_timeout | default(omit) }}"
-      register: status_observed
+        stanza: "{{ resilience_stanza | default(omit) }}"
+        objectives: "{{ resilience_objectives | default(resilience_objectives_default) }}"
+      register: status_read
   rescue:
-    - name: status_observed | Report why the observer cannot read the cluster's state
+    - name: status_read | Report why the host cannot read the cluster's status
       ansible.builtin.debug:
-        msg: "{{ status_observed.msg }}"
+        msg: "{{ status_read.msg }}"
