@@ -21,6 +21,7 @@ from pathlib import Path
 
 import following
 import pytest
+from advice_faults import in_inventory
 from lab_hosts import Lab
 from rounds import Bench
 
@@ -34,7 +35,13 @@ LAB = {
     "resilience_evidence_directory": str(FOLDER / "evidence"),
 }  # fmt: skip
 #: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
-LAST = ("test_advice_keys.py", "test_passwords.py", "test_rotation.py", "test_advice_patroni.py")
+LAST = (
+    "test_advice_keys.py",
+    "test_passwords.py",
+    "test_rotation.py",
+    "test_advice_patroni.py",
+    "test_configure_patroni.py",
+)
 FAILED = pytest.StashKey[bool]()
 
 
@@ -82,6 +89,16 @@ def application_lab() -> t.Iterator[Lab]:
     """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
     own = {"lab_name": "application", "lab_subnet": "198.19.176.0/20", "lab_directory": str(FOLDER / "application")}
     yield from created({**LAB, **own, "lab_application": True})
+
+
+@pytest.fixture(scope="module")
+def patroni_lab(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Lab]:
+    """The lab with the engine Patroni. It cannot return to the manual engine afterwards."""
+    with following.staged(lab, tmp_path_factory.mktemp("patroni"), at_home=lab.engine != "patroni") as scene:
+        scene.end.enter_context(in_inventory(resilience_ha_engine="patroni")(scene))
+        if lab.engine != "patroni":
+            following.follow(scene, following.command(scene, following.play("site", ha_engine="patroni")))
+        yield Lab(lab.directory)
 
 
 @pytest.fixture

@@ -10,21 +10,12 @@ import typing as t
 from pathlib import Path
 
 import pytest
-from advice_faults import both, changed, in_inventory, moved_away
-from following import Ask, Case, Record, Scene, command, follow, followed, module, nothing, places, play, staged, tasks
+from advice_faults import both, changed, moved_away
+from following import Ask, Case, Record, Scene, followed, module, nothing, places, play, staged, tasks
 from lab_hosts import Lab
 
 CONFIGURATION = "/etc/patroni/config.yml"
 MEMBERS = ("far", "near", "primary")
-
-
-@pytest.fixture(scope="module")
-def patroni_lab(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Lab]:
-    with staged(lab, tmp_path_factory.mktemp("patroni"), at_home=lab.engine != "patroni") as scene:
-        scene.end.enter_context(in_inventory(resilience_ha_engine="patroni")(scene))
-        if lab.engine != "patroni":
-            follow(scene, command(scene, play("site", ha_engine="patroni")))
-        yield Lab(lab.directory)
 
 
 @contextlib.contextmanager

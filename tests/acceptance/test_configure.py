@@ -17,20 +17,24 @@ import typing as t
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import outside
 import pytest
+from configuring import (
+    REJECTS_APPLICATION,
+    RUN_SECONDS,
+    SHARED,
+    application_login,
+    configurations,
+    configure,
+    outcomes,
+    writes,
+)
 from lab_hosts import TOP, Lab, Played, eventually
 
-#: Files of a host's configuration. Programs and their hashes belong to the version of the collection, not to it.
-FILES = (
-    "find /etc/postgresql /etc/patroni /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience"
-    " -type f ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
-)
-#: Patroni's dynamic configuration.
-SHARED = "patronictl --config-file /etc/patroni/config.yml show-config"
-#: Seconds that a run may take: about half a minute for each host, and more for restarts and a switchover.
-RUN_SECONDS = 900
 #: Seconds after which the hosts undo the change of a killed run.
 DEADLINE = 90
+#: Prints the end of a host's deadline, on the monotonic clock.
+DUE = "grep -oP '\"due\": *\\K[0-9.]+' /var/lib/fraiseql-resilience-configuration/armed.json"
 
 
 @dataclass(frozen=True)
@@ -64,26 +68,6 @@ SEEDS = {
 }  # fmt: skip
 
 
-def configurations(lab: Lab) -> dict[str, str]:
-    found = {name: lab.said(name, FILES) for name in [*lab.members, *lab.group("gateways")]}
-    if lab.engine == "patroni":
-        found["etcd"] = lab.said(lab.members[0], SHARED)
-    return found
-
-
-def writes(lab: Lab) -> bool:
-    """Whether an application can log in at the gateway and write."""
-    answer = lab.client(
-        "SELECT pg_logical_emit_message(true, 'test', '')", host=lab.group("gateways")[0], port=6432, dbname="postgres",
-        sslmode="require", **lab.login("probe"),
-    )  # fmt: skip
-    return not answer.error
-
-
-def configure(lab: Lab, evidence: Path, **variables: t.Any) -> Played:
-    return lab.play("configure", evidence, "-e", json.dumps(variables), seconds=RUN_SECONDS, ha_engine=lab.engine)
-
-
 @pytest.fixture
 def edited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> t.Callable[[t.Iterable[tuple[str, str, str]]], None]:
     """Lets playbooks run from a copy of the collection with these edits."""
@@ -106,8 +90,11 @@ def test_a_good_change_stays_on_every_host(lab: Lab, tmp_path: Path) -> None:
     # The first member can create a cluster. It changes first only if it is a standby.
     if lab.primary == min(lab.members):
         assert lab.play("switchover", tmp_path, seconds=RUN_SECONDS).rc == 0
-    played = configure(lab, tmp_path, postgresql_settings={"work_mem": "9MB"}, postgresql_max_connections=210)
+    change = {"postgresql_settings": {"work_mem": "9MB"}, "postgresql_max_connections": 210}
+    with application_login(lab) as login:
+        played = configure(lab, tmp_path, resilience_client_login=login, **change)
     assert played.rc == 0, played.said
+    assert "Check that the application's role can log in" in played.said
     assert {lab.value(name, "SHOW work_mem") for name in lab.members} == {"9MB"}
     assert "max_connections takes effect when PostgreSQL restarts" in played.said
     assert '"postgresql_restart_allowed": true' in played.said
@@ -124,8 +111,7 @@ def test_members_restart_in_a_safe_order_while_clients_write(lab: Lab, tmp_path:
     assert f"then {primary} as a standby, after a switchover" in played.said
     assert {lab.value(name, "SHOW max_connections") for name in lab.members} == {str(old + 10)}
     assert lab.primary != primary
-    reports = [json.loads(path.read_text(encoding="utf-8")) for path in (tmp_path / "up").glob("*/report.json")]
-    assert [(one["verdict"], one["transactions"]["failed"]) for one in reports] == [("passed", 0)] * 2
+    assert outcomes(tmp_path / "up") == [("passed", 0)] * 2
 
     # The primary restarts first, so its clients are cut off.
     primary = lab.primary
@@ -157,15 +143,9 @@ def test_a_bad_change_is_undone_on_every_host(
 
 
 def test_a_rule_that_rejects_only_the_application_never_reaches_the_primary(lab: Lab, tmp_path: Path) -> None:
-    login = {"user": "till", "password": "a password with spaces", "database": "postgres"}
     before = configurations(lab)
-    lab.sql(lab.primary, f"CREATE ROLE till LOGIN PASSWORD '{login['password']}' IN ROLE resilience_clients")
-    try:
-        played = configure(
-            lab, tmp_path, resilience_client_login=login, postgresql_hba_entries=["hostssl all +till all reject"]
-        )
-    finally:
-        lab.sql(lab.primary, "DROP ROLE till")
+    with application_login(lab) as login:
+        played = configure(lab, tmp_path, resilience_client_login=login, postgresql_hba_entries=[REJECTS_APPLICATION])
     assert played.rc != 0
     refused = re.search(r"cannot log in or write: (\S+): [^;]*?pg_hba.conf rejects", played.said)
     assert refused, played.said[-3000:]
@@ -173,7 +153,9 @@ def test_a_rule_that_rejects_only_the_application_never_reaches_the_primary(lab:
     assert configurations(lab) == before
 
 
-def test_the_hosts_undo_the_change_of_a_killed_run(lab: Lab, tmp_path: Path) -> None:
+def test_the_hosts_undo_the_change_of_a_killed_run(
+    lab: Lab, tmp_path: Path, record_property: t.Callable[[str, object], None]
+) -> None:
     before = configurations(lab)
     first = lab.standbys[0]
     given = {
@@ -198,12 +180,44 @@ def test_the_hosts_undo_the_change_of_a_killed_run(lab: Lab, tmp_path: Path) -> 
         os.killpg(run.pid, signal.SIGKILL)
         run.wait()
     assert changed
-    killed = time.monotonic()
-    assert eventually(lambda: configurations(lab) == before, seconds=DEADLINE + 30)
-    assert time.monotonic() - killed < DEADLINE + 10
-    assert eventually(lambda: lab.value(first, "SHOW work_mem") != "7MB", seconds=5)
+    # The last task of the run may still move the deadline.
+    deadlines = [float(lab.said(first, DUE))]
+    assert deadlines[0] <= time.monotonic() + DEADLINE
+
+    def undone() -> bool:
+        deadlines.extend(map(float, lab.on(first).run(DUE).stdout.split()))
+        return lab.value(first, "SHOW work_mem") != "7MB"
+
+    assert eventually(undone, seconds=10 * DEADLINE)
+    late = time.monotonic() - deadlines[-1]
+    record_property("revert_seconds", round(late, 3))
+    assert 0 < late <= 10
+    assert eventually(lambda: configurations(lab) == before, seconds=DEADLINE)
     assert writes(lab)
     assert re.search("restored the old /etc/postgresql", lab.said(first, "journalctl --unit resilience-configuration"))
+
+
+def test_a_setting_that_the_inventory_lacks_raises_an_alert(lab: Lab, tmp_path: Path) -> None:
+    def drifting_after_a_check(expected: set[str]) -> str:
+        played = lab.play("configure", tmp_path, "--check", seconds=RUN_SECONDS, confirm=None, configure_report=True)
+        assert played.rc == 0, played.said[-3000:]
+        assert eventually(lambda: drifting() == expected, seconds=300), drifting()
+        return played.said
+
+    def drifting() -> set[str]:
+        alerts = [one["labels"] for one in outside.prometheus(lab, "alerts")["alerts"]]
+        return {one["instance"] for one in alerts if one["alertname"] == "ConfigurationDrifts"}
+
+    standby = lab.standbys[0]
+    lab.sql(standby, "ALTER SYSTEM SET geqo_threshold = 14")
+    try:
+        lab.sql(standby, "SELECT pg_reload_conf()")
+        said = drifting_after_a_check({standby})
+        assert re.search(rf"Settings on {standby} that are not in the inventory: geqo_threshold", said), said[-3000:]
+    finally:
+        lab.sql(standby, "ALTER SYSTEM RESET geqo_threshold")
+        lab.sql(standby, "SELECT pg_reload_conf()")
+    drifting_after_a_check(set())
 
 
 def test_site_changes_a_running_cluster_with_the_same_steps(lab: Lab, tmp_path: Path) -> None:
@@ -220,7 +234,6 @@ def test_site_changes_a_running_cluster_with_the_same_steps(lab: Lab, tmp_path: 
     played = site(postgresql_settings={"work_mem": "6MB"}, pgbackrest_compress_level=2, monitoring_retention_days=401)
     assert played.rc == 0, played.said[-3000:]
     assert {lab.value(name, "SHOW work_mem") for name in lab.members} == {"6MB"}
-    reports = [json.loads(path.read_text(encoding="utf-8")) for path in sorted(tmp_path.glob("*/report.json"))]
-    assert [(one["verdict"], one["transactions"]["failed"]) for one in reports] == [("failed", 0), ("passed", 0)]
+    assert outcomes(tmp_path) == [("failed", 0), ("passed", 0)]
     assert configure(lab, tmp_path).rc == 0
     assert configurations(lab) == before

@@ -32,6 +32,8 @@ from witness import Witness
 FILE = Path(__file__).with_suffix(".yml")
 #: The test that applies each change.
 TEST = "tests/acceptance/test_bad_changes.py::test_a_bad_change_is_refused_or_undone"
+#: The test that kills a run, so that a deadline ends.
+KILLED = "tests/acceptance/test_configure.py::test_the_hosts_undo_the_change_of_a_killed_run"
 #: Hashes of the configuration files on a host, without programs, which belong to the version of the collection, and the
 #: list of all written files, which has them, too.
 FILES = (
@@ -150,7 +152,8 @@ def recorded() -> list[dict[str, t.Any]]:
 def survived(_bench: Bench) -> Samples:
     """Count what `make acceptance ONLY=bad_change` has recorded."""
     rows = recorded()
-    reverts = [float(seconds) for row in rows for seconds in row.get("revert_seconds", [])]
+    killed = [row for row in verdicts.read(TOP / verdicts.PLACE) if row["test"] == KILLED]
+    reverts = [float(seconds) for row in rows + killed for seconds in row.get("revert_seconds", [])]
     if not reverts:
         raise RoundFailed("no change was undone by a host")
     return {
