@@ -370,17 +370,21 @@ def test_a_pool_that_clients_wait_for(cluster: real.Cluster) -> None:
         "pool": {"kind": "pgbouncer", **here, "every": 0.25, "wait_seconds": [0.2, 0.5]},
         "login": {"kind": "login", "user": "app", **here, "every": 0.5, "needs": {"pool": "hard"}},
     }
-    argv = ["psql", "-h", str(cluster.folder), "-p", str(port), "-U", "app", "-c", "SELECT pg_sleep(2)", "postgres"]
+    argv = ["psql", "-h", str(cluster.folder), "-p", str(port), "-U", "app", "-c", "BEGIN", "-f", "-", "postgres"]
     with agent_of({"access": {"networks": ["127.0.0.0/8"]}, "checks": checks}) as agent:
         agent.until("/readyz", fails_for("pool: PgBouncer does not answer"), within=15)
-        assert agent.component("login")["fault"] == "inherited"
+        agent.until("/healthz", lambda _code, body: body["components"]["login"].get("fault") == "inherited", within=15)
         with pooler(cluster, port):
             agent.until("/readyz", code_is(200), within=10)
+            # A client keeps its transaction until its input ends.
             clients = [
-                subprocess.Popen([*real.become(), *argv], cwd="/", stdout=subprocess.DEVNULL) for _client in range(2)
+                subprocess.Popen([*real.become(), *argv], cwd="/", stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
+                for _client in range(2)
             ]
-            agent.until("/readyz", fails_for("wait for postgres/app (1 of 1 connections are used)"))
-            assert [client.wait(20) for client in clients] == [0, 0]
+            agent.until("/readyz", fails_for("wait for postgres/app (1 of 1 connections are used)"), within=60)
+            for client in clients:
+                t.cast("t.IO[bytes]", client.stdin).close()
+            assert [client.wait(60) for client in clients] == [0, 0]
             agent.until("/readyz", code_is(200), within=10)
 
 
