@@ -59,6 +59,12 @@
             lost_region: "{{ resilience_lost_region | default(omit, true) }}"
           register: plan
 
+        - name: Check that the member to promote is the one that was approved in AWX
+          ansible.builtin.include_tasks: tasks/awx_candidate.yml
+          vars:
+            moved_by: failover
+          when: hostvars.localhost.approval_given.mode | default('') == 'awx'
+
         - name: Record when the failover was decided
           fraiseql.resilience.rto_timer:
             mark: decided

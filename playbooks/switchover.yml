@@ -73,9 +73,16 @@
           fraiseql.resilience.candidate_info:
             operation: switchover
             cluster: "{{ cluster }}"
-            wanted: "{{ resilience_candidate | default(omit, true) }}"
+            # While clients write, the best standby can change from one moment to the next. So an approved plan keeps its choice.
+            wanted: "{{ resilience_candidate | default(hostvars.localhost.approval_given.plan.candidate, true) | default(omit, true) }}"
             region: "{{ resilience_candidate_region | default(omit, true) }}"
           register: plan
+
+        - name: Check that the member to promote is the one that was approved in AWX
+          ansible.builtin.include_tasks: tasks/awx_candidate.yml
+          vars:
+            moved_by: switchover
+          when: hostvars.localhost.approval_given.mode | default('') == 'awx'
 
         - name: Show the plan of the switchover
           ansible.builtin.debug:

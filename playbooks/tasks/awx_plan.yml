@@ -3,6 +3,8 @@
 # mode, the job passes both on, and the job after the approval requires that they are the same. Needs: operation, confirmed, approval_given.
 - name: awx_plan | Read the state of the members, which the plan depends on
   fraiseql.resilience.cluster_info:
+    # A member that is only slow must not change the plan.
+    timeout: 3
   delegate_to: "{{ confirmed.observer }}"
   register: awx_cluster
 
@@ -18,7 +20,7 @@
 
 - name: awx_plan | Check that the plan is the approved one
   fraiseql.resilience.require:
-    that: plan == approval_given.plan
+    that: plan.variables == approval_given.plan.variables and plan.members == approval_given.plan.members
     message: >-
       The plan changed after it was approved.
       {% for name, standing in plan.members.items() if approval_given.plan.members[name] | default('unknown') != standing %}{{ name }} was

@@ -208,7 +208,7 @@ def test_a_colleagues_approval_moves_the_primary_once(lab: Lab, bench: Bench, wo
         job = workflow.act(plan, COLLEAGUE)
         assert job.status == "successful", job.output
         new = lab.primary
-        assert new != old
+        assert new == plan.artifacts["resilience_plan"]["switchover"]["candidate"] != old
 
         [folder] = [path for path in job.evidence if path.name.endswith("-switchover-lab")]
         report = signed_report(lab, folder)
