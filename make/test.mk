@@ -22,6 +22,9 @@ test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, 
 # target for it, `make test` would start the lab tests before the linters.
 IMPORTED := build/import/ansible_collections/fraiseql
 
+# Playbooks that only import another one, which ansible-lint would load three more times. `make acceptance` lints them.
+WRAPPERS := awx/ extensions/molecule/
+
 lint: setup ## Run all linters, and check that generated pages match their source
 	mkdir -p $(IMPORTED) && ln -sfn ../../../.. $(IMPORTED)/resilience
 	$(IN_VENV) ruff check
@@ -30,7 +33,7 @@ lint: setup ## Run all linters, and check that generated pages match their sourc
 	$(IN_VENV) mypy scripts
 	$(IN_VENV) yamllint --strict .
 	shellcheck $(SHELL_SCRIPTS)
-	$(IN_VENV) ansible-lint --offline
+	$(IN_VENV) ansible-lint --offline $(addprefix --exclude ,$(WRAPPERS))
 	$(IN_VENV) antsibull-changelog lint
 	$(IN_VENV) reuse lint --lines
 	$(IN_VENV) python scripts/reference.py --check

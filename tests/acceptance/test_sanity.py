@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All tests of `ansible-test sanity`. `make sanity` leaves out those that repeat the project's own linters."""
+"""What `make lint` and `make sanity` leave out: playbooks that only import, and tests that repeat our linters."""
 
 from __future__ import annotations
 
@@ -28,6 +28,11 @@ def sanity(**variables: str) -> None:
     subprocess.run(
         command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True, env={**os.environ, **variables}
     )
+
+
+def test_ansible_lint_accepts_the_playbooks_that_only_import_another() -> None:
+    command = ["ansible-lint", "--offline", "awx", "extensions/molecule"]
+    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True)
 
 
 def test_ansible_test_sanity_passes() -> None:

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Molecule scenarios with their own labs: Patroni, and on Debian 12 the lab tests that CI only runs on Debian 13."""
+"""Molecule scenarios with their own labs: Patroni, and on Debian 12 the tests that CI only runs on Debian 13."""
 
 from __future__ import annotations
 
@@ -20,5 +20,5 @@ def test_the_molecule_scenario_passes(scenario: str, tests: str) -> None:
     # Settings of this test run do not apply to the scenario, for example the file for verdicts.
     clean = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "PYTEST", "RESILIENCE"))}
     command = ["make", "lab-test", f"SCENARIOS={scenario}"]
-    environment = {**clean, "RESILIENCE_LAB_TESTS": tests}
+    environment = {**clean, "RESILIENCE_LAB_TESTS": tests, "RESILIENCE_SECOND_RUN": "idempotence"}
     subprocess.run(command, cwd=TOP, env=environment, stdin=subprocess.DEVNULL, timeout=MINUTES * 60, check=True)

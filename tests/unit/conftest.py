@@ -53,18 +53,39 @@ SLOW_FILES = (
     "test_s3_repository_postgresql.py",
     "test_site_check.py",
 )
+#: Faults and rare cases that take too long for CI. Only ``make acceptance`` runs them.
+ACCEPTANCE_FILES = (
+    "playbooks/test_incident_monitored.py",
+    "playbooks/test_runbook_commands.py",
+    "plugins/action/test_incident_channel.py",
+    "plugins/module_utils/backup/test_unusual_content.py",
+    "plugins/modules/test_configuration_patroni.py",
+    "plugins/modules/test_receiver_trial.py",
+    "plugins/modules/test_restored_copy.py",
+    "plugins/modules/test_restored_table.py",
+    "plugins/modules/test_restored_table_search.py",
+    "plugins/modules/test_s3_repository_postgresql.py",
+    "plugins/modules/test_s3_repository_restore.py",
+    "roles/backup/test_backup_faults.py",
+    "roles/gateway/test_password_turns.py",
+    "roles/gateway/test_try_haproxy.py",
+    "roles/health/test_green_faults.py",
+    "roles/monitoring/test_alertmanager_crash.py",
+    "roles/monitoring/test_escalation.py",
+    "roles/monitoring/test_ntfy.py",
+    "roles/monitoring/test_two_observers.py",
+    "roles/pgbackrest/test_key_rotation.py",
+    "roles/pgbackrest/test_receiver_fork.py",
+    "roles/verification/test_programs.py",
+)
 #: The files that take longest, longest first. They start first, so that both processes of ``make slow`` end together.
 LONGEST_FILES = (
-    "test_key_rotation.py",
     "test_backup_verify.py",
     "test_site_check.py",
-    "test_backup_faults.py",
-    "test_green_faults.py",
     "test_other_sites.py",
+    "test_incident.py",
     "test_restore_table.py",
-    "test_restored_table.py",
     "test_health_faults.py",
-    "test_runbook_commands.py",
 )
 
 CONTENT = """
@@ -98,6 +119,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
         servers = {"protected", "fork", "object_store"} & set(getattr(item, "fixturenames", ()))
         if servers or item.path.name in SLOW_FILES:
             item.add_marker(pytest.mark.slow)
+        if item.nodeid.removeprefix("tests/unit/").partition("::")[0] in ACCEPTANCE_FILES:
+            item.add_marker(pytest.mark.acceptance)
     order = {name: place for place, name in enumerate(LONGEST_FILES)}
     items.sort(key=lambda item: order.get(item.path.name, len(order)))
 

@@ -37,7 +37,7 @@ esac""",
 HOSTS = {"a1": "members", "b1": "members", "repo": "repositories", "obs": "observers"}
 
 
-@pytest.mark.parametrize("engine", ["manual", "patroni"])
+@pytest.mark.parametrize("engine", ["manual", pytest.param("patroni", marks=pytest.mark.acceptance)])
 def test_check_mode_works_on_hosts_without_any_setup(tmp_path: Path, engine: str) -> None:
     try:
         pwd.getpwnam("postgres")

@@ -17,6 +17,7 @@ from local_play import played
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root writes in /run")
+@pytest.mark.acceptance
 def test_the_terminal_names_the_member_that_a_module_waits_for(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]  # no program listens there after the end of the block

@@ -22,6 +22,7 @@ def test_two_login_roles_take_turns(generation: t.Any, name: str) -> None:
     assert login_role("o", generation) == name
 
 
+@pytest.mark.acceptance
 def test_no_program_keeps_an_earlier_login(site: t.Any) -> None:
     site.everywhere |= {"resilience_monitoring": True, "pgbackrest_receiver_enabled": True}
     first = site.rendered_by(ROLES)

@@ -231,6 +231,7 @@ def test_a_run_stops_for_a_question_and_continues_with_the_answer(cellar: Cellar
     ]
 
 
+@pytest.mark.acceptance
 def test_an_answer_does_not_count_if_the_state_has_changed_since(cellar: Cellar) -> None:
     """The person who answered did not know the new state."""
     cellar.water("still")
@@ -243,6 +244,7 @@ def test_an_answer_does_not_count_if_the_state_has_changed_since(cellar: Cellar)
     assert cellar.drained == 0
 
 
+@pytest.mark.acceptance
 def test_a_killed_run_continues_with_its_last_step(cellar: Cellar) -> None:
     process = cellar.start(resilience_drains="sleep 255.772")
     eventually(lambda: cellar.drained == 1)
@@ -261,6 +263,7 @@ def test_a_killed_run_continues_with_its_last_step(cellar: Cellar) -> None:
     assert not runs("sleep 255.772")
 
 
+@pytest.mark.acceptance
 def test_a_second_run_on_the_same_cluster_is_refused(cellar: Cellar) -> None:
     process = cellar.start(resilience_drains="sleep 255.773")
     eventually(lambda: cellar.drained == 1)
@@ -273,6 +276,7 @@ def test_a_second_run_on_the_same_cluster_is_refused(cellar: Cellar) -> None:
     assert cellar.drained == 1
 
 
+@pytest.mark.acceptance
 def test_a_step_that_waits_for_an_approval_runs_once_it_is_there(cellar: Cellar) -> None:
     """The outcome of such a step is the verdict of its module."""
     cellar.respond = APPROVED
@@ -358,6 +362,7 @@ exit 2
 """
 
 
+@pytest.mark.acceptance
 def test_a_manual_run_in_a_drill_gets_its_variables_and_an_operator(cellar: Cellar) -> None:
     """One variable comes from a vault file, and the hosts need it for their login.
 

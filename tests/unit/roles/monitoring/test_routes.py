@@ -247,6 +247,7 @@ def test_runbook_links_can_be_opened_outside_of_the_site(files: loopback.Files) 
     assert kept.replace("https://git.example.org/site/", "").strip() == RULES.read_text(encoding="utf-8").strip()
 
 
+@pytest.mark.acceptance
 def test_by_default_runbook_links_lead_to_the_observer(tmp_path: Path) -> None:
     variables = {name: value for name, value in SITE.items() if name != "monitoring_runbooks"}
     own = {loopback.OBSERVER: {"resilience_address": "fd00::1"}}
