@@ -215,6 +215,8 @@ def after_tasks(bench: Bench, name: str, undisturbed: Round, given: argparse.Nam
     wanted = given.tasks or points.spread(numbers, given.points)
     # Other labs may work on the same points. In random order, two labs rarely choose the same one.
     random.shuffle(wanted)
+    # A run that is stopped early should have tested the tasks that changed something.
+    wanted.sort(key=lambda number: not tasks[number - 1].changed)
     whole = True
     for number in wanted:
         if given.record and number in points.whole_points(name, tasks):
