@@ -192,26 +192,25 @@ def main() -> int:
             await_quiet()
         count = given.rounds or MEASUREMENTS[name].rounds
         say(f"{name}: {count} rounds, logs in {folder.relative_to(TOP)}")
+        ours, reference = measured(MEASUREMENTS[name], bench, count)
         asked = f"make bench ONLY={name}" + (f" ROUNDS={given.rounds}" if given.rounds else "")
-        for done, (ours, reference) in enumerate(measured(MEASUREMENTS[name], bench, count), start=1):
-            remark = f"incomplete: round {done + 1} of {count} failed or was stopped." if done < count else ""
-            results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""), remark)
+        results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""))
     return 0
 
 
-def measured(measurement: Measurement, bench: Bench, count: int) -> t.Iterator[tuple[results.Series, results.Series]]:
-    """Yield all samples after each round, so that a stopped run loses only its last round."""
+def measured(measurement: Measurement, bench: Bench, count: int) -> tuple[results.Series, results.Series]:
     with contextlib.ExitStack() as left:
         if measurement.here and measurement.after:
             left.callback(measurement.after, bench)
         if measurement.before:
             measurement.before(bench)
-        yield from taken(measurement, bench, count)
+        series = taken(measurement, bench, count)
         if measurement.after and not measurement.here:
             measurement.after(bench)
+    return series
 
 
-def taken(measurement: Measurement, bench: Bench, count: int) -> t.Iterator[tuple[results.Series, results.Series]]:
+def taken(measurement: Measurement, bench: Bench, count: int) -> tuple[results.Series, results.Series]:
     """Run all rounds, alternating between the collection and the reference."""
     ours: results.Series = defaultdict(list)
     reference: results.Series = defaultdict(list)
@@ -222,7 +221,7 @@ def taken(measurement: Measurement, bench: Bench, count: int) -> t.Iterator[tupl
             for figure, value in decided(take, bench).items():
                 series[figure].append(round(value, 3))
                 say(f"  {number}/{count} {whose}: {figure} {value:.3f}")
-        yield ours, reference
+    return ours, reference
 
 
 def decided(take: Round, bench: Bench) -> Samples:

@@ -40,7 +40,7 @@ def test_a_failed_measurement_is_removed_but_a_failed_lab_is_kept(here: bool, re
 
     measurement = run.Measurement(ours=fail, after=lambda _bench: done.append("after"), here=here)
     with pytest.raises(AssertionError, match="no sample"):
-        list(run.measured(measurement, None, 1))
+        run.measured(measurement, None, 1)
     assert done == removed
 
 
@@ -53,6 +53,6 @@ def test_our_rounds_alternate_with_those_of_the_reference() -> None:
     measurement = run.Measurement(
         ours=taker("ours"), reference=taker("reference"), after=lambda _bench: said.append("after")
     )
-    _first, (ours, reference) = run.measured(measurement, None, 2)
+    ours, reference = run.measured(measurement, None, 2)
     assert said == ["ours", "reference", "ours", "reference", "after"]
     assert (ours, reference) == ({"figure": [1.0, 3.0]}, {"figure": [2.0, 4.0]})
