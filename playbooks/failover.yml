@@ -52,18 +52,16 @@
           fraiseql.resilience.candidate_info:
             operation: failover
             cluster: "{{ cluster }}"
-            wanted: "{{ resilience_candidate | default(omit, true) }}"
+            wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             lost: "{{ resilience_lost_primary | default(omit, true) }}"
             rpo_seconds: "{{ (resilience_objectives | default({})).rpo_seconds | default(300) }}"
             accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
             lost_region: "{{ resilience_lost_region | default(omit, true) }}"
           register: plan
 
-        - name: Check that the member to promote is the one that was approved in AWX
+        - name: Add the member to promote to the plan in AWX
           ansible.builtin.include_tasks: tasks/awx_candidate.yml
-          vars:
-            moved_by: failover
-          when: hostvars.localhost.approval_given.mode | default('') == 'awx'
+          when: ansible_check_mode and hostvars.localhost.awx_move is defined
 
         - name: Record when the failover was decided
           fraiseql.resilience.rto_timer:

@@ -17,7 +17,7 @@
         clusters: "{{ resilience_clusters | default(omit) }}"
       register: chosen
 
-    - name: Name the cluster of hosts that do not name it
+    - name: Set resilience_cluster on hosts that lack it
       ansible.builtin.add_host:
         name: "{{ item.key }}"
         resilience_cluster: "{{ item.value }}"
@@ -31,9 +31,10 @@
   gather_facts: false
   ignore_unreachable: true
   # Without it, a frozen host would hold up all clusters for ever.
-  timeout: "{{ resilience_fleet_task_timeout | default(300) }}"
+  timeout: "{{ status_seconds }}"
   vars: &cluster
     status_hosts: "{{ hostvars.localhost.chosen.fleet.clusters[resilience_cluster] }}"
+    status_seconds: "{{ resilience_fleet_task_timeout | default(300) }}"
     status_shown: false
   tasks:
     - name: Read the cluster's status

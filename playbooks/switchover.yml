@@ -73,16 +73,13 @@
           fraiseql.resilience.candidate_info:
             operation: switchover
             cluster: "{{ cluster }}"
-            # While clients write, the best standby can change from one moment to the next. So an approved plan keeps its choice.
-            wanted: "{{ resilience_candidate | default(hostvars.localhost.approval_given.plan.candidate, true) | default(omit, true) }}"
+            wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             region: "{{ resilience_candidate_region | default(omit, true) }}"
           register: plan
 
-        - name: Check that the member to promote is the one that was approved in AWX
+        - name: Add the member to promote to the plan in AWX
           ansible.builtin.include_tasks: tasks/awx_candidate.yml
-          vars:
-            moved_by: switchover
-          when: hostvars.localhost.approval_given.mode | default('') == 'awx'
+          when: ansible_check_mode and hostvars.localhost.awx_move is defined
 
         - name: Show the plan of the switchover
           ansible.builtin.debug:

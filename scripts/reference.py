@@ -285,7 +285,8 @@ def option_rows(options: Options, prefix: str = "") -> t.Iterator[Row]:
         )
         words = [markdown(paragraph) for paragraph in listed(option.get("description"))]
         if option.get("choices"):
-            words.append("One of " + ", ".join(f"`{inline(choice)}`" for choice in option["choices"]) + ".")
+            some = "Any of " if option.get("type") == "list" else "One of "
+            words.append(some + ", ".join(f"`{inline(choice)}`" for choice in option["choices"]) + ".")
         yield Row(prefix + name, kind, default, " ".join(words))
         yield from option_rows(option.get("suboptions") or option.get("options") or {}, prefix=f"{prefix}{name}.")
 

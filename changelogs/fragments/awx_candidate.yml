@@ -1,3 +1,3 @@
 ---
 bugfixes:
-  - playbooks switchover and failover - in an AWX workflow, they promote only the member that the approved plan named.
+  - playbooks switchover, failover and failback - in an AWX workflow, they promote the member that the approved plan named.

@@ -1,6 +1,7 @@
 ---
 # Included on localhost by begin.yml. A plan follows from the variables of the operation and from the state of the members. So in check
 # mode, the job passes both on, and the job after the approval requires that they are the same. Needs: operation, confirmed, approval_given.
+# Sets: awx_move.
 - name: awx_plan | Read the state of the members, which the plan depends on
   fraiseql.resilience.cluster_info:
     # A member that is only slow must not change the plan.
@@ -17,6 +18,14 @@
       variables: "{{ approval_given.subject_sha256 }}"
       members: "{{ awx_cluster.members | items2dict('name', 'standing') }}"
   when: ansible_check_mode
+
+# An operation that another one starts, such as the switchover of a failback, must find the member of the outer plan.
+- name: awx_plan | Store in a variable which member the approved plan promotes
+  ansible.builtin.set_fact:
+    awx_move:
+      operation: "{{ operation }}"
+      candidate: "{{ approval_given.plan.candidate | default('') }}"
+  when: awx_move is undefined
 
 - name: awx_plan | Check that the plan is the approved one
   fraiseql.resilience.require:

@@ -1,12 +1,12 @@
 ---
 # Imported on observers and repository hosts by status and fleet_status. Needs: status_hosts, the cluster's hosts by function.
-# Registers: status_read.
+# May have: status_seconds, the timeout of the task. Registers: status_read.
 - name: status_read | Read the cluster's status, or report why the host cannot
   vars:
     resilience_objectives_default: {rto_seconds: 3600, rpo_seconds: 300}
     observes: "{{ inventory_hostname in status_hosts.observers }}"
     stores: "{{ inventory_hostname in status_hosts.repositories }}"
-    gateways: "{{ status_hosts.gateways | sort }}"
+    gateways: "{{ status_hosts.gateways | sort if observes else [] }}"
     known_gateways: >-
       {%- set found = [] -%}
       {%- for host in gateways -%}
@@ -16,7 +16,7 @@
       {%- endfor -%}
       {{ found }}
   block:
-    - name: status_read | Check whether clients can write, and read the members and the recovery window
+    - name: status_read | Read the cluster's status from this host
       fraiseql.resilience.status_info:
         function: "{{ (['observer'] if observes else []) + (['repository'] if stores else []) }}"
         cluster: "{{ resilience_cluster }}"
@@ -33,6 +33,8 @@
         timeout: "{{ resilience_client_timeout | default(omit) }}"
         stanza: "{{ resilience_stanza | default(omit) }}"
         objectives: "{{ resilience_objectives | default(resilience_objectives_default) }}"
+        # A repository that hangs must not cost the answer of the observer on the same host.
+        repository_within: "{{ 0.8 * status_seconds | float if status_seconds is defined else omit }}"
       register: status_read
   rescue:
     - name: status_read | Report why the host cannot read the cluster's status

@@ -76,7 +76,7 @@ fleet:
 hosts:
   description: >-
     The hosts for a status. C(asked) lists observers and repository hosts, and C(first_observers) one observer of each
-    cluster. C(nameless) has the cluster of each asked host that lacks the variable C(resilience_cluster).
+    cluster. C(nameless) has the cluster of these hosts and of gateways, if they lack C(resilience_cluster).
   returned: with O(state=chosen)
   type: dict
 summary:

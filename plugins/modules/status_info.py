@@ -39,6 +39,11 @@ options:
     description: The recovery objectives for the forecast, for O(function=repository).
     type: dict
     default: {}
+  repository_within:
+    description: >-
+      Seconds after the start at which the module stops waiting for pgBackRest, for O(function=repository). By default,
+      each call of pgBackRest has its own limit.
+    type: float
   evidence:
     description: The evidence directory on the control node. The host does not send the folders that it contains.
     type: path

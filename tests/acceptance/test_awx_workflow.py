@@ -203,12 +203,15 @@ def test_an_inventory_that_changed_after_the_plan_is_refused(lab: Lab, workflow:
 
 
 def test_a_colleagues_approval_moves_the_primary_once(lab: Lab, bench: Bench, workflow: Workflow, plan: Job) -> None:
-    old = lab.primary
+    old, planned = lab.primary, plan.artifacts["resilience_plan"]["switchover"]
+    assert f"{planned['candidate']} replaces {old}" in plan.output
+    # As if the other standby had been the best one when the plan was made.
+    planned["candidate"] = min(set(lab.standbys) - {planned["candidate"]})
     try:
         job = workflow.act(plan, COLLEAGUE)
         assert job.status == "successful", job.output
         new = lab.primary
-        assert new == plan.artifacts["resilience_plan"]["switchover"]["candidate"] != old
+        assert new == planned["candidate"]
 
         [folder] = [path for path in job.evidence if path.name.endswith("-switchover-lab")]
         report = signed_report(lab, folder)

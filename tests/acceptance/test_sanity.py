@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `make lint` and `make sanity` leave out: playbooks that only import, and tests that repeat our linters."""
+"""What `make lint` and `make sanity` leave out: wrappers of playbooks, and tests that repeat our linters."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def sanity(**variables: str) -> None:
     )
 
 
-def test_ansible_lint_accepts_the_playbooks_that_only_import_another() -> None:
+def test_ansible_lint_accepts_the_playbooks_that_only_start_others() -> None:
     command = ["ansible-lint", "--offline", "awx", "extensions/molecule"]
     subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True)
 

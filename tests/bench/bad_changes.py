@@ -152,10 +152,10 @@ def recorded() -> list[dict[str, t.Any]]:
 def survived(_bench: Bench) -> Samples:
     """Count what `make acceptance ONLY=bad_change` has recorded."""
     rows = recorded()
-    killed = [row for row in verdicts.read(TOP / verdicts.PLACE) if row["test"] == KILLED]
+    killed = [row for row in verdicts.read(TOP / verdicts.PLACE) if row["test"] == KILLED and "revert_seconds" in row]
     reverts = [float(seconds) for row in rows + killed for seconds in row.get("revert_seconds", [])]
-    if not reverts:
-        raise RoundFailed("no change was undone by a host")
+    if not killed:
+        raise RoundFailed("no host has undone the change of a killed run: run make acceptance ONLY=killed_run")
     return {
         "bad_changes_survived": sum(row["verdict"] == "passed" for row in rows),
         "bad_change_failed_transactions": sum(int(count) for row in rows for count in row["failed_transactions"]),

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import time
 import typing as t
 from collections.abc import Iterator
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner, run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_options
@@ -28,6 +29,7 @@ def argument_spec() -> Result:
         "cluster": {"type": "str", "required": True},
         "stanza": {"type": "str"},
         "objectives": {"type": "dict", "default": {}},
+        "repository_within": {"type": "float"},
         "evidence": {"type": "path", "default": "evidence"},
         "copies": {"type": "path"},
         "known": {"type": "list", "elements": "str", "default": []},
@@ -49,10 +51,19 @@ def of_repository(params: Result) -> Iterator[tuple[str, Result]]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window
 
     given = {"stanza": params["stanza"] or params["cluster"]}
-    window = asked_window.act(defaults(asked_window.argument_spec()) | given, run)
+    window = asked_window.act(defaults(asked_window.argument_spec()) | given, run_until(params["deadline"]))
     yield "window", window
     given |= {"objectives": params["objectives"], "windows": window["windows"]}
     yield "forecast", asked_forecast.act(defaults(asked_forecast.argument_spec()) | given, time.time())
+
+
+def run_until(deadline: float) -> Runner:
+    """Run programs, but end each at this time of the monotonic clock."""
+
+    def run_in_time(argv: t.Sequence[str], *, timeout: float, **options: t.Any) -> Completed:
+        return run(argv, timeout=min(timeout, max(0.1, deadline - time.monotonic())), **options)
+
+    return run_in_time
 
 
 def defaults(spec: Result) -> Result:
@@ -72,6 +83,7 @@ def noted(problems: list[str], what: str) -> Iterator[None]:
 
 def act(params: Result) -> Result:
     found: Result = {"problems": []}
+    params = {**params, "deadline": time.monotonic() + (params["repository_within"] or math.inf)}
     for function in params["function"]:
         read = of_observer if function == "observer" else of_repository
         with noted(found["problems"], "the status is incomplete"):

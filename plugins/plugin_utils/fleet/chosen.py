@@ -57,16 +57,12 @@ def addressed(fleet: Fleet, hostvars: Mapping[str, t.Any]) -> dict[str, t.Any]:
     """The hosts that the plays of a status address. Ansible would need seconds to add them to groups."""
     clusters = fleet["clusters"]
     # Observers come first, because they wait if clients cannot write. Meanwhile, the repository hosts can work.
-    asked = {
-        host: name
-        for function in ("observers", "repositories")
-        for name in clusters
-        for host in clusters[name][function]
-    }
+    asked = [host for function in ("observers", "repositories") for one in clusters.values() for host in one[function]]
+    needed = {host: name for name, hosts in clusters.items() for host in sorted(_needed(hosts))}
     return {
-        "asked": list(asked),
+        "asked": list(dict.fromkeys(asked)),
         "first_observers": [hosts["observers"][0] for hosts in clusters.values()],
-        "nameless": {host: name for host, name in asked.items() if not hostvars[host].get("resilience_cluster")},
+        "nameless": {host: name for host, name in needed.items() if not hostvars[host].get("resilience_cluster")},
     }
 
 

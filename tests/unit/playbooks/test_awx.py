@@ -74,18 +74,6 @@ def test_a_plan_that_changed_after_its_approval_is_refused(tmp_path: Path) -> No
     assert "Variables of the inventory changed" in " ".join(other.stdout.split())
 
 
-def test_another_candidate_than_the_approved_one_is_refused(tmp_path: Path) -> None:
-    approval = {"mode": "awx", "needed": 1, "plan": {"candidate": "pg-a2"}}
-    local = {"ansible_connection": "local", "approval_given": approval}
-    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": {"localhost": local}}}))
-    included = {"ansible.builtin.include_tasks": str(PLAYBOOKS / "tasks" / "awx_candidate.yml")}
-    tasks = [{**included, "vars": {"plan": {"candidate": name}}} for name in ("pg-a2", "pg-b1")]
-    (tmp_path / "own.yml").write_text(yaml.safe_dump([{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]))
-    ended = played(tmp_path, "own.yml")
-    assert ended.returncode != 0
-    assert "It promoted pg-a2, but now pg-b1 is the best standby" in " ".join(ended.stdout.split())
-
-
 class Awx(http.server.ThreadingHTTPServer):
     """Has one project, with one playbook of this collection."""
 

@@ -14,7 +14,7 @@ import pytest
 import yaml
 from local_play import become_by, played
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import status_facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
@@ -79,6 +79,21 @@ def test_the_piped_program_needs_only_the_standard_library() -> None:
     # An error of one function does not stop the other.
     assert "/missing.json" in found["problems"][0]
     assert "window" in found
+
+
+def test_a_hanging_repository_does_not_cost_the_answer_of_the_observer(monkeypatch: pytest.MonkeyPatch) -> None:
+    limits = []
+
+    def hanging(_argv: object, *, timeout: float, **_options: object) -> None:
+        limits.append(timeout)
+        raise UnknownError("pgBackRest does not answer")
+
+    monkeypatch.setattr(status_facts, "run", hanging)
+    monkeypatch.setattr(status_facts, "of_observer", lambda _params: [("writes", {"verdict": "failed"})])
+    given = {"function": ["observer", "repository"], "cluster": "none", "repository_within": 7}
+    found = status_facts.act(status_facts.defaults(status_facts.argument_spec()) | given)
+    assert found["writes"] == {"verdict": "failed"}
+    assert 0 < max(limits) <= 7
 
 
 def test_a_host_cannot_send_evidence_of_another_cluster(tmp_path: Path) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet.chosen import NAMELESS, Fleet, choose
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet.chosen import NAMELESS, Fleet, addressed, choose
 
 HOSTS = ["o1", "o2", "b1", "b2"]
 GROUPS = {
@@ -46,3 +46,11 @@ def test_the_observer_of_one_cluster_does_not_answer_for_another() -> None:
     assert list(found["clusters"]) == ["orders"]
     assert found["refused"]["bills"].startswith("o2 also belongs to orders")
     assert fleet("orders", "bills", named=(), bills=["b1", "o2"])["clusters"] == {}
+
+
+def test_a_status_asks_observers_first_and_names_the_cluster_of_gateways() -> None:
+    orders = {"observers": ["o2", "o3"], "repositories": ["o1", "o2"], "gateways": ["gate"]}
+    hostvars = {"gate": {}, **{host: {"resilience_cluster": "orders"} for host in ("o1", "o2", "o3")}}
+    assert addressed({"clusters": {"orders": orders}, "refused": {}}, hostvars) == {
+        "asked": ["o2", "o3", "o1"], "first_observers": ["o2"], "nameless": {"gate": "orders"},
+    }  # fmt: skip
