@@ -54,7 +54,7 @@ LOCKED_OUT = (
     "hostssl  {{ looking }}  samehost",
     "hostssl all all all reject\n#",
 )
-UNCHECKED = ("gateway/tasks/configure.yml", "        validate: /usr/local", "        # ")
+UNCHECKED = ("gateway/tasks/configure.yml", "validate: /usr/local/lib/fraiseql-resilience/try_pgb", "# ")
 WRONG_POOL = ("gateway/templates/pgbouncer.ini.j2", "pool_mode = transaction", "pool_mode = transactional")
 #: The containers of the lab have one clock.
 STARTED = "SELECT extract(epoch FROM pg_postmaster_start_time())"
