@@ -108,6 +108,8 @@ class Workflow:
             cmdline=" ".join([*options, *(["--check"] if node["job_type"] == "check" else [])]),
             envvars={"JOB_ID": str(JOBS[step]), **self._api_credential(template)},
             timeout=PLAY_SECONDS,
+            # Without this, ansible-runner takes over SIGINT and SIGTERM, and the test run can no longer be stopped.
+            cancel_callback=lambda: False,
         )
         return ended_job(ended, folder / "project" / "evidence")
 
