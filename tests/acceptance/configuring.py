@@ -26,7 +26,9 @@ REJECTS_APPLICATION = "hostssl all +till all reject"
 
 
 def configurations(lab: Lab) -> dict[str, str]:
-    found = {name: lab.said(name, FILES) for name in [*lab.members, *lab.group("gateways")]}
+    # Patroni writes postgresql.conf again after each change in etcd. The same settings can have another text.
+    files = f"{FILES} | grep -v '/postgresql.conf$'" if lab.engine == "patroni" else FILES
+    found = {name: lab.said(name, files) for name in [*lab.members, *lab.group("gateways")]}
     if lab.engine == "patroni":
         found["etcd"] = lab.said(lab.members[0], SHARED)
     return found

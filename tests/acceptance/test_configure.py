@@ -74,7 +74,7 @@ def edited(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> t.Callable[[t.Ite
 
     def edit(edits: t.Iterable[tuple[str, str, str]]) -> None:
         copy = tmp_path / "ansible_collections" / "fraiseql" / "resilience"
-        for folder in ("meta", "playbooks", "plugins", "roles"):
+        for folder in ("docs", "meta", "playbooks", "plugins", "roles"):
             shutil.copytree(TOP / folder, copy / folder, ignore=shutil.ignore_patterns("__pycache__"))
         for name, old, new in edits:
             path = copy / "roles" / name

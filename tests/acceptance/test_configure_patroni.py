@@ -8,7 +8,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from configuring import REJECTS_APPLICATION, SHARED, application_login, configurations, configure, outcomes
-from lab_hosts import Lab
+from lab_hosts import Lab, eventually
 
 
 def test_a_failed_check_also_restores_the_settings_in_etcd(patroni_lab: Lab, tmp_path: Path) -> None:
@@ -20,6 +20,8 @@ def test_a_failed_check_also_restores_the_settings_in_etcd(patroni_lab: Lab, tmp
     assert "pg_hba.conf rejects" in played.said, played.said[-3000:]
     assert outcomes(tmp_path) == [("failed", 0)]
     assert configurations(lab) == before
+    used = "SELECT setting, pending_restart FROM pg_settings WHERE name = 'max_connections'"
+    assert eventually(lambda: all(lab.sql(name, used) == [["200", "f"]] for name in lab.members), seconds=60)
     undone = lab.said(lab.standbys[0], "journalctl --unit resilience-configuration --since=-15min")
     assert "Patroni's dynamic configuration" in undone
 
