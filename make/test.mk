@@ -22,7 +22,7 @@ test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, 
 # target for it, `make test` would start the lab tests before the linters.
 IMPORTED := build/import/ansible_collections/fraiseql
 
-# Playbooks that only start other playbooks, which ansible-lint would load three more times. `make acceptance` lints them.
+# Playbooks that only start other playbooks. ansible-lint would load those again, so only `make acceptance` lints them.
 WRAPPERS := awx/ extensions/molecule/
 
 lint: setup ## Run all linters, and check that generated pages match their source

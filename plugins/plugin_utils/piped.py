@@ -28,7 +28,7 @@ IMPORT: t.Final = re.compile(rf"from ({re.escape(PACKAGE)}[\w.]*) import (\([^)]
 #: What the host runs. Each name has a source text, which is empty for a package.
 PROGRAM: t.Final = """
 import gc
-# The program is short. Collecting garbage, and freeing all objects at its end, would take an eighth of its CPU time.
+# The program ends at once. So it saves the time to collect garbage, and to free its objects at the end.
 gc.disable()
 import base64, importlib, importlib.machinery, json, os, sys, zlib
 params = json.loads(base64.b64decode({params!r}))
