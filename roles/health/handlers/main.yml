@@ -24,9 +24,10 @@
   throttle: 1
   when: not ansible_check_mode
 
-# A new agent takes over from the old one, so gateways always get an answer.
+# A new agent takes over from the old one, so gateways always get an answer. Hosts that share a machine would slow each other's agents down.
 - name: Reload the health agent
   ansible.builtin.systemd_service:
     name: resilience-health.service
     state: reloaded
+  throttle: 1
   when: not ansible_check_mode
