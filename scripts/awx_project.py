@@ -408,7 +408,7 @@ def purpose(playbook: str) -> str:
         .splitlines()
     )
     text = " ".join(line.removeprefix("#").strip() for line in lines)
-    return text.split(". ")[0].rstrip(".") + "."
+    return text.partition(". ")[0].rstrip(".") + "."
 
 
 class _Dumper(yaml.SafeDumper):  # type: ignore[misc]

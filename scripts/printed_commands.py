@@ -61,7 +61,7 @@ class Printed:
             if option == "-e" and value.startswith("{"):
                 found |= yaml.safe_load(value)
             elif option == "-e" and "=" in value:
-                name, _, text = value.partition("=")
+                name, _sign, text = value.partition("=")
                 found[name] = text
         return found
 

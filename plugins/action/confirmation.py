@@ -116,4 +116,4 @@ def _meant(given: t.Iterable[str]) -> dict[str, str] | None:
     """The whole value of each ``name=value with spaces``; None if such a value contains another ``=``."""
     texts = [str(text) for text in given if str(text)[:1] not in ("@", "{", "[")]
     cut = [text.partition("=") for text in texts if "_raw_params" in parse_kv(text)]
-    return {name: value for name, _, value in cut} if all("=" not in value for _, _, value in cut) else None
+    return {name: value for name, _sign, value in cut} if all("=" not in value for _name, _sign, value in cut) else None

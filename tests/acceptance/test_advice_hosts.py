@@ -120,7 +120,11 @@ def test_the_empty_cluster_of_the_package_can_be_dropped(lab: Lab, tmp_path: Pat
         version = Path(scene.data).parent.name
         scene.said("observer", f"pg_createcluster {version} main")
         server = {"config_dir": f"/etc/postgresql/{version}/main", "data_dir": scene.data, "port": 5432}
-        asked = module("observer", "", "host_survey", host="$observer", cluster="lab", server=server)
+        asked = tasks(
+            "observer",
+            "",
+            {"fraiseql.resilience.host_survey": {"host": "$observer", "cluster": "lab", "server": server}},
+        )
         [advised] = follow(scene, command(scene, asked))
         assert "pg_dropcluster" in advised.command
         # The findings make up the whole message, so the message does not tell its place.

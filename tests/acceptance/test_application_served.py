@@ -23,7 +23,7 @@ def report(evidence: Path) -> dict[str, t.Any]:
 def rates(lab: Lab) -> set[float]:
     """Return the exchange rates that users get. The gateway takes the hosts in turn."""
     ask = ("curl --silent --json %s http://observer:8080/graphql", json.dumps({"query": "{ rate }"}))
-    return {json.loads(lab.said("observer", *ask))["data"]["rate"] for _ in range(4)}
+    return {json.loads(lab.said("observer", *ask))["data"]["rate"] for _once in range(4)}
 
 
 @pytest.mark.parametrize(("scenario", "felt"), [("application_crashed", False), ("dependency_lost", True)])

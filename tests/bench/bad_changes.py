@@ -96,7 +96,7 @@ def revert_seconds(log: str) -> float | None:
     failed = last = None
     undoes = False
     for line in log.splitlines():
-        moment, _, text = line.partition(" p=")
+        moment, _sign, text = line.partition(" p=")
         if "| TASK [" in text or "| PLAY [" in text:
             undoes = bool(UNDO.search(text))
         elif "| fatal: " in text and failed is None:

@@ -391,7 +391,7 @@ def same_user() -> t.Iterator[None]:
     """After code that acts as another user, the process must have its own user again, because all threads share it."""
     before = os.geteuid()
     yield
-    now, _ = os.geteuid(), os.seteuid(before)
+    now, _nothing = os.geteuid(), os.seteuid(before)
     assert now == before, "the test left the process with the identity of another user"
 
 

@@ -188,7 +188,7 @@ def real_patroni() -> t.Iterator[Patroni]:
         if AS_POSTGRES:
             shutil.chown(folder, "postgres", "postgres")
         folder.chmod(0o755)
-        cluster = Patroni(folder, [stack.enter_context(local_port.reserved()) for _ in range(4)])
+        cluster = Patroni(folder, [stack.enter_context(local_port.reserved()) for _once in range(4)])
         try:
             cluster.begin()
             yield cluster

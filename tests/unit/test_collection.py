@@ -334,7 +334,7 @@ ON_CONTROL_NODE = {
 def connects(task: dict[str, t.Any]) -> bool:
     """Whether the task runs a module, and not only code on the control node."""
     for key in task:
-        collection, _, name = key.rpartition(".")
+        collection, _dot, name = key.rpartition(".")
         if collection == COLLECTION:
             return not (TOP / "plugins" / "action" / f"{name}.py").exists()
         if collection:

@@ -95,7 +95,7 @@ def coming_from(source: str, port: int) -> t.Iterator[int]:
     def accept() -> None:
         with contextlib.suppress(OSError):
             while True:
-                client, _ = door.accept()
+                client, _address = door.accept()
                 there = socket.create_connection(("127.0.0.1", port), source_address=(source, 0))
                 for pair in ((client, there), (there, client)):
                     threading.Thread(target=carry, args=pair, daemon=True).start()

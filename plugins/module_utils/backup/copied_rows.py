@@ -45,7 +45,8 @@ def main(source: t.BinaryIO, answer: t.TextIO) -> None:
                 hashed = rows.digest.hexdigest() if facts.pop("hashed") else None
                 said = {"relations": {name: {"rows": rows.count, "hash": hashed, **facts}}}
             if "begin" not in said:
-                print(json.dumps(said), file=answer, flush=True)
+                answer.write(json.dumps(said) + "\n")
+                answer.flush()
             rows, text = Rows(), text[end:]
         if begin < 0:
             # Keep the last two characters: they may begin a SIGN.

@@ -95,8 +95,8 @@ def verifier(password: str, salt: bytes | None = None, iterations: int = ITERATI
 
 def matches(password: str, kept: str) -> bool:
     """Whether ``kept`` is a SCRAM-SHA-256 secret of this password."""
-    method, _, rest = kept.partition("$")
-    iterations, _, salt = rest.partition("$")[0].partition(":")
+    method, _dollar, rest = kept.partition("$")
+    iterations, _colon, salt = rest.partition("$")[0].partition(":")
     if method != "SCRAM-SHA-256" or not iterations.isdigit():
         return False
     return hmac.compare_digest(verifier(password, base64.b64decode(salt), int(iterations)), kept)

@@ -55,13 +55,13 @@ SETTINGS: t.Final = {
 SETTINGS_17: t.Final = {"transaction_timeout": "0"}
 
 
-def options(bin_dir: str, settings: t.Mapping[str, str] = SETTINGS) -> str:
+def options(bin_dir: str, settings: t.Mapping[str, str] | None = None) -> str:
     """Settings of a login, as libpq's parameter ``options``.
 
     :param bin_dir: folder of the server's programs. Its path contains the server's version.
     """
     version = re.search(r"(\d+)/bin/?$", bin_dir)
-    known = {**settings, **(SETTINGS_17 if version and int(version[1]) >= 17 else {})}
+    known = {**(settings or SETTINGS), **(SETTINGS_17 if version and int(version[1]) >= 17 else {})}
     return " ".join("-c {}={}".format(name, value.replace(" ", r"\ ")) for name, value in known.items())
 
 

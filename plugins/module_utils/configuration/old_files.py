@@ -32,7 +32,7 @@ class File:
 #: A longer file is no configuration. It would fill this process's memory.
 MOST_BYTES = 2**24
 #: Files by their path; None for a path without a file.
-Files = dict[str, File | None]
+Files = dict[str, "File | None"]
 
 
 def read(places: t.Iterable[Place], *, partly: bool = False) -> Files:

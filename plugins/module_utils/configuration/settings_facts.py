@@ -120,7 +120,7 @@ def _needed(member: t.Mapping[str, t.Any], run: Runner) -> dict[str, int]:
     """The values with which the primary of this standby runs."""
     argv = [f"{member['bin_dir']}/pg_controldata", "--pgdata", str(member["data_dir"])]
     lines = run(argv, timeout=SECONDS, user=member["os_user"]).stdout.splitlines()
-    said = {name.strip(): value.strip() for name, _, value in (line.partition(":") for line in lines)}
+    said = {name.strip(): value.strip() for name, _colon, value in (line.partition(":") for line in lines)}
     return {name: int(said[f"{CONTROL_NAMES.get(name, name)} setting"]) for name in NEEDED}
 
 

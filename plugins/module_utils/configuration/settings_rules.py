@@ -92,7 +92,7 @@ def _section(text: str, wanted: str) -> dict[str, str]:
         if line.startswith("["):
             section = line.strip("[]")
         elif section == wanted and "=" in line and line[0] not in ";#%":
-            name, _, value = line.partition("=")
+            name, _sign, value = line.partition("=")
             found[name.strip()] = value.strip()
     return found
 

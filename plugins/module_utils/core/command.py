@@ -76,7 +76,7 @@ def run(
     environment = {**os.environ, **own, **READABLE, **(env or {})}
     begin, deadline = time.monotonic(), Deadline(timeout)
     try:
-        process = subprocess.Popen(
+        process = subprocess.Popen(  # pylint: disable=ansible-bad-function # run_command has no deadline.
             command,
             stdin=subprocess.PIPE if stdin is not None else subprocess.DEVNULL,
             stdout=subprocess.PIPE,
@@ -192,7 +192,7 @@ def beside(
     environment = {**os.environ, **own, **READABLE, **(env or {})}
     with open(output, "ab") as log:
         try:
-            process = subprocess.Popen(
+            process = subprocess.Popen(  # pylint: disable=ansible-bad-function # run_command waits for the end.
                 [*on_leash(user, signal_name), *argv],
                 stdin=subprocess.DEVNULL,
                 stdout=log,

@@ -82,7 +82,7 @@ def _fetched(
     paths = {Path(path).name[:24]: path for path in listed if ARCHIVED.match(Path(path).name)}
     lineage, first = chain.lineage(window.timeline), None
     for segment in range(chain.segment_of(window.from_lsn), chain.segment_of(window.reach.lsn)):
-        timeline = next(number for number, end in lineage if end is None or segment < chain.segment_of(end))
+        timeline = min(number for number, end in lineage if end is None or segment < chain.segment_of(end))
         # Times of arrival are whole seconds.
         if first is None and chain.timelines[timeline].arrived[segment] + 1 < since:
             continue

@@ -106,7 +106,7 @@ class Office:
 
     def post(self, path: str, caller: t.Collection[str], body: bytes, authorization: str | None = None) -> None:
         """:raises Refusal: the caller may not send this, or it cannot be used."""
-        path, _, query = path.partition("?")
+        path, _mark, query = path.partition("?")
         handlers: dict[str, tuple[list[str], t.Callable[[bytes], None]]] = {
             "/copies": (self._settings["observers"], self._copy)
         }
@@ -181,7 +181,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         super().setup()
 
     def parse_request(self) -> bool:
-        lines = (self.rfile.readline(MOST_LINE_BYTES) for _ in range(MOST_LINES))
+        lines = (self.rfile.readline(MOST_LINE_BYTES) for _line in range(MOST_LINES))
         whole, self.rfile = self.rfile, io.BytesIO(b"".join(itertools.takewhile(bytes.strip, lines)))
         try:
             return super().parse_request()
@@ -263,11 +263,11 @@ def encrypted(files: tuple[tuple[str, int], ...]) -> ssl.SSLContext:
     :param files: certificate, key and authority with their times, because all of them can be replaced. Without an
         authority, clients need no certificate.
     """
-    (certificate, _), (key, _), *authority = files
+    (certificate, _written), (key, _written), *authority = files
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.minimum_version = ssl.TLSVersion.TLSv1_2
     context.load_cert_chain(certificate, key)
-    for path, _ in authority:
+    for path, _written in authority:
         context.load_verify_locations(path)
         context.verify_mode = ssl.CERT_REQUIRED
     return context

@@ -23,11 +23,15 @@ def test_the_command_does_not_start_on_a_fast_machine(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, share: float, times: float, missing: str
 ) -> None:
     class Idle:
-        def __init__(self, _share: float) -> None: ...
+        def __init__(self, _share: float) -> None:
+            pass
+
         def __enter__(self) -> t.Self:
             return self
 
-        def __exit__(self, *_error: object) -> None: ...
+        def __exit__(self, *_error: object) -> None:
+            pass
+
         def share(self) -> float:
             return share
 

@@ -57,7 +57,7 @@ def requests(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
         }
         for name in CLUSTERS
     ]
-    groups = {f"resilience_applications_{name}": {"hosts": hosts} for name, (hosts, _) in CLUSTERS.items() if hosts}
+    groups = {f"resilience_applications_{name}": {"hosts": hosts} for name, (hosts, _rest) in CLUSTERS.items() if hosts}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
     (folder / "plays.yml").write_text(yaml.safe_dump(plays))
     ended = played(folder, "plays.yml")

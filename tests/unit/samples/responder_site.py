@@ -171,11 +171,14 @@ class Host:
 class Site:
     """``observer`` and ``repository``: hosts with the responder. ``phone``: gets the messages."""
 
-    def __init__(self, folder: Path, stack: contextlib.ExitStack, *, constants: t.Mapping[str, str] = HASTY) -> None:
+    def __init__(
+        self, folder: Path, stack: contextlib.ExitStack, *, constants: t.Mapping[str, str] | None = None
+    ) -> None:
+        constants = HASTY if constants is None else constants
         self.folder, self._stack = folder, stack
         self.certificates = Certificates(folder)
         self.tls = self.certificates.of("observer", "IP:127.0.0.1")
-        ports = [stack.enter_context(local_port.reserved()) for _ in range(4)]
+        ports = [stack.enter_context(local_port.reserved()) for _once in range(4)]
         self.alertmanager_port, self.phones_port, observer, repository = ports
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder / "key"], check=True)
         public = " ".join((folder / "key.pub").read_text().split()[:2])

@@ -78,7 +78,7 @@ def test_only_a_release_with_a_tag_changes_main(project: Path, monkeypatch: pyte
 
 
 def test_a_release_that_galaxy_refuses_is_not_tagged(project: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(_: Path) -> None:
+    def refuse(_path: Path) -> None:
         raise release.NotReleasedError("no")
 
     monkeypatch.setattr(release, "written_changelog", lambda *_: None)

@@ -43,7 +43,7 @@ class AcknowledgementsEnded(Round):
     def step(self) -> None:
         firing = [alert.labels for one in self._alertmanagers for alert in one.alerts()]
         silences = [(one, silence) for one in self._alertmanagers for silence in one.silences()]
-        acknowledged = {silence.matchers for _, silence in silences if silence.comment == COMMENT}
+        acknowledged = {silence.matchers for _id, silence in silences if silence.comment == COMMENT}
         self._seen = {matchers: seen for matchers, seen in self._seen.items() if matchers in acknowledged}
         for matchers in acknowledged:
             own = [labels for labels in firing if all(one.takes(labels.get(one.name, "")) for one in matchers)]

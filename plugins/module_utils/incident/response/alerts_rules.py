@@ -71,10 +71,10 @@ def parsed(body: bytes, cluster: str) -> list[Alert]:
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         raise InputError(f"this is not a message of Alertmanager: {type(error).__name__}") from error
     # Alerts without this label come from rules of the site.
-    others = sorted({_text(labels.get("cluster", cluster)) for labels, _ in found} - {cluster})
+    others = sorted({_text(labels.get("cluster", cluster)) for labels, _alert in found} - {cluster})
     if others:
         raise InputError("this observer does not know the cluster", given=", ".join(others[:5]), possible=cluster)
-    return [alert for _, alert in found if alert.name not in OWN]
+    return [alert for _labels, alert in found if alert.name not in OWN]
 
 
 def _alert(one: Mapping[str, t.Any]) -> Alert:
@@ -176,7 +176,7 @@ class Sorting:
 
     def _lives(self, incident: Incident, alert: Alert) -> bool:
         """Whether the incident was still worked on when the alert began to fire."""
-        fires = any(firing for firing, _ in self._known[incident.id].states.values())
+        fires = any(firing for firing, _since in self._known[incident.id].states.values())
         newest = max((moment(one, "recorded_at") or 0.0 for one in incident.entries), default=self._now)
         return alert.at <= newest + (FORGOTTEN if fires or incident.roles else QUIET)
 

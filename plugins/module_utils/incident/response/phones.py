@@ -108,7 +108,7 @@ class Phones:
         """
         group = phone_rules.parsed(body)
         server = urlsplit(topic)
-        path, _, name = server.path.rpartition("/")
+        path, _slash, name = server.path.rpartition("/")
         if server.scheme not in ("http", "https") or not server.hostname or not name:
             raise InputError("this is not the address of a topic of ntfy", given=topic)
         place = (server.hostname, server.port or {"http": 80, "https": 443}[server.scheme])
@@ -150,8 +150,8 @@ class Phones:
         # At the same time, because the phone does not wait until lost observers have timed out one after the other.
         with ThreadPoolExecutor(len(self._alertmanagers)) as pool:
             answers = list(pool.map(functools.partial(self._silence, what), self._alertmanagers))
-        ends = max(end for end, _ in answers)
-        errors = [error for _, error in answers if error]
+        ends = max(end for end, _error in answers)
+        errors = [error for _end, error in answers if error]
         if errors and not ends:
             links.keep(token, what)
             raise UnknownError("; ".join(errors))

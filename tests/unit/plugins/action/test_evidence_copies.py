@@ -98,7 +98,7 @@ def test_a_copy_is_complete_and_is_never_replaced(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="incomplete"):
         copies.add(tmp_path / "kept", NAME, {**first, "cut": first["report.json"][:8]})
     assert list((tmp_path / "kept").iterdir()) == []
-    assert [copies.add(tmp_path / "kept", NAME, first) for _ in range(2)] == [True, False]
+    assert [copies.add(tmp_path / "kept", NAME, first) for _once in range(2)] == [True, False]
     with pytest.raises(RefusedError, match="other evidence"):
         copies.add(tmp_path / "kept", NAME, second)
     assert copies.pack(tmp_path / "kept" / NAME) == first

@@ -159,7 +159,8 @@ def test_an_error_without_a_command_stays_unchanged() -> None:
 #: Variables that belong to all operations, or to none.
 SETTINGS = re.compile(
     r"resilience_(\w+_group|evidence_\w+|approvers|approval_\w+|awx_\w+|runbook_directory|fence_agent|key_escrow|s3_\w+"
-    r"|continuity_file|ha_engine|redundancy_timeout_seconds|patroni_patience_seconds|certificate_min_days|verification_days|repository_reader|probe_\w+|client_\w+|returning_\w+|store_wait_seconds|differs)"
+    r"|continuity_file|ha_engine|redundancy_timeout_seconds|patroni_patience_seconds|certificate_min_days"
+    r"|verification_days|repository_reader|probe_\w+|client_\w+|returning_\w+|store_wait_seconds|differs)"
 )
 
 

@@ -118,7 +118,7 @@ def test_requests_reach_the_application_while_one_of_its_hosts_is_down(site: t.A
             assert time.monotonic() < end, text
             time.sleep(0.1)
         front = stats.with_name(str(program.BIND.findall(text).index("*:8080")))
-        assert {answer(front, "GET /orders HTTP/1.0\r\n\r\n").split()[1] for _ in range(4)} == {"200"}
+        assert {answer(front, "GET /orders HTTP/1.0\r\n\r\n").split()[1] for _once in range(4)} == {"200"}
 
 
 def answer(path: Path, request: str) -> str:

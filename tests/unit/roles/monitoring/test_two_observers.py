@@ -78,7 +78,7 @@ def observers(tmp_path: Path, phone: Received) -> t.Iterator[list[Observer]]:
     certificates = Certificates(tmp_path)
     (tmp_path / "site").mkdir()
     with contextlib.ExitStack() as stack:
-        port, gossip = (stack.enter_context(local_port.reserved()) for _ in range(2))
+        port, gossip = (stack.enter_context(local_port.reserved()) for _once in range(2))
         url = f"http://127.0.0.1:{phone.port}/"
         variables = {
             "resilience_monitoring": True, "monitoring_alertmanager_port": port, "monitoring_gossip_port": gossip,

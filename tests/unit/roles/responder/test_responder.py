@@ -157,7 +157,7 @@ def test_the_memory_for_headers_is_limited(site: Site) -> None:
 def test_a_replayed_message_adds_nothing_and_a_new_fault_opens_a_new_incident(site: Site) -> None:
     site.observer.start()
     first = alert()
-    for _ in range(3):
+    for _once in range(3):
         assert site.observer.send(first)[0] == 200
     assert len(site.observer.kinds("alerts")) == 1
     close(site)
@@ -177,7 +177,7 @@ def test_a_storm_of_1000_alerts_opens_few_incidents(site: Site) -> None:
     messages = [[alert(f"Alert{name}", instance=f"host{host}") for host in range(20)] for name in range(50)]
     with ThreadPoolExecutor(50) as pool:
         answers = list(pool.map(lambda message: site.observer.send(*message), messages))
-    assert {status for status, _ in answers} == {200}
+    assert {status for status, _text in answers} == {200}
     told = [one["fingerprint"] for entry in site.observer.kinds("alerts") for one in entry["alerts"]]
     assert len(told) == len(set(told)) == 1000
     assert len(site.observer.found()) == 5
@@ -209,7 +209,7 @@ def test_two_observers_open_one_incident(site: Site) -> None:
     now = alert(ago=0)
     with ThreadPoolExecutor(2) as pool:
         answers = list(pool.map(lambda host: host.send(now), (second, site.observer)))
-    assert [status for status, _ in answers] == [200, 200]
+    assert [status for status, _text in answers] == [200, 200]
     for host in (site.observer, second):
         eventually(lambda host=host: host.kinds("found"))
         assert [entry["by"] for entry in host.kinds("opened")] == ["first response of observer1"]

@@ -119,8 +119,9 @@ SPOILED = {
 
 @pytest.mark.sabotage
 @pytest.mark.parametrize("spoiled", SPOILED)
-def test_missing_content_is_found_by_name(copy: LocalServer, manifest: dict[str, t.Any], spoiled: str,
-                                       monkeypatch: pytest.MonkeyPatch) -> None:  # fmt: skip
+def test_missing_content_is_found_by_name(
+    copy: LocalServer, manifest: dict[str, t.Any], spoiled: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(judge, "NAMES", 100_000)
     statement, (name, reason) = SPOILED[spoiled]
     done = copy.script("postgres", f"SET search_path = public;\n{statement}", timeout=30)

@@ -160,7 +160,7 @@ def test_a_link_is_used_only_if_an_answer_is_certain(
 def test_a_link_expires_and_is_removed(tmp_path: Path) -> None:
     now = [1.7e9]
     links = phones.Links(tmp_path, "https://observer1", lambda: now[0])
-    first, second = (links.new("NoPrimary", "Anna").rpartition("/")[2] for _ in range(2))
+    first, second = (links.new("NoPrimary", "Anna").rpartition("/")[2] for _once in range(2))
     now[0] += phones.LINK_SECONDS - 1
     assert links.take(first) is not None
     now[0] += 2
