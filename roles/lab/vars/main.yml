@@ -69,6 +69,7 @@ lab_packages_monitoring:
   - prometheus-postgres-exporter
   - python3-markdown-it
 lab_packages_always:
+  - acl
   - ca-certificates
   - curl
   - dbus
