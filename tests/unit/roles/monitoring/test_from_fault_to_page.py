@@ -219,9 +219,8 @@ def gateway(site: Site) -> None:
 
 def agent(site: Site) -> None:
     descriptor = site.folder / "member.json"
-    descriptor.write_text(
-        json.dumps({"socket_dir": str(site.folder), "port": PORTS["resilience_postgresql_port"]}), encoding="utf-8"
-    )
+    server = {"bin_dir": str(site.bin), "socket_dir": str(site.folder), "port": PORTS["resilience_postgresql_port"]}
+    descriptor.write_text(json.dumps(server), encoding="utf-8")
     member = {"descriptor": str(descriptor), "fenced_marker": str(site.folder / "fenced"), "user": "postgres"}
     told = {"member": member, "access": {"networks": ["127.0.0.0/8"]}, "checks": {"full": FULL}}
     made = Agent(site.folder, told, 1, port=PORTS["health_port"])
