@@ -3,6 +3,8 @@ requires_ansible: ">=2.19.0"
 action_groups:
   resilience:
     - acknowledgement
+    - adoption
+    - adoption_info
     - approval
     - availability_record
     - availability_report
@@ -73,6 +75,10 @@ action_groups:
 plugin_routing:
   modules:
     acknowledgement:
+      action_plugin: fraiseql.resilience.require
+    adoption:
+      action_plugin: fraiseql.resilience.require
+    adoption_info:
       action_plugin: fraiseql.resilience.require
     availability_record:
       action_plugin: fraiseql.resilience.require

@@ -148,6 +148,12 @@
         label: "{{ item.name }}"
       no_log: "{{ resilience_secure_logging | default(true) | bool }}"
 
+    - name: Let the running PostgreSQL of an adopted member read the new key
+      fraiseql.resilience.adoption:
+        state: key_shared
+        cluster: "{{ resilience_cluster }}"
+        key: "{{ directory }}/host.key"
+
     - name: Reload the services that use the host's certificate
       ansible.builtin.include_tasks: tasks/certificates_read.yml
 

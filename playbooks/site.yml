@@ -3,6 +3,7 @@
 # moves the primary.
 #
 #   ansible-playbook -i inventory.yml fraiseql.resilience.site
+#   ansible-playbook -i inventory.yml fraiseql.resilience.site -e resilience_adopt=orders    # a running cluster that others built
 #
 # If the cluster runs, the hosts undo a bad configuration by themselves, as with the playbook configure.
 #
@@ -32,10 +33,22 @@
       fraiseql.resilience.configuration:
         state: returned
 
+    - name: Plan the adoption of a running cluster
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.cluster
+        tasks_from: adoption.yml
+      when: resilience_adopt | default('', true) | string | length > 0 or ['adopted', 'adopting'] | intersect(__resilience_told) | length > 0
+
     - name: Check that the setup replaces no files of other software
       ansible.builtin.include_role:
         name: fraiseql.resilience.cluster
         tasks_from: survey.yml
+
+    - name: Keep the original configuration of an adopted cluster
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.cluster
+        tasks_from: adoption_begun.yml
+      when: __resilience_adoption is defined
 
 - name: Change the configuration of a running cluster as the playbook configure does
   ansible.builtin.import_playbook: plays/site_trial.yml
@@ -72,6 +85,11 @@
       when: >-
         inventory_hostname in groups[resilience_members_group | default('members')]
         or inventory_hostname in groups[resilience_repositories_group | default('repositories')] | default([])
+
+    # Before the first backup, which would otherwise contain the earlier values of ALTER SYSTEM.
+    - name: Move an adopted cluster to the collection's replication and archive
+      ansible.builtin.include_tasks: tasks/adoption_handover.yml
+      when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
 - name: Take the first backups of the cluster
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_repositories_group | default('repositories') }}"
@@ -112,7 +130,7 @@
         stanza: "{{ resilience_stanza }}"
         state: checked
         # Only the primary can check archiving. The other hosts check that they can read every repository.
-        check: "{{ (__replication_answer.stdout | from_json).primary }}"
+        check: "{{ (__replication_answer.stdout | from_json).primary and not __resilience_unarchived }}"
       when: not ansible_check_mode
 
 - name: Set up HAProxy and PgBouncer on the gateways
@@ -135,6 +153,7 @@
       when:
         - not ansible_check_mode
         - pgbackrest_s3_endpoint | default('') | length > 0
+        - not __postgresql_unarchived | default(false)
         - (__replication_answer.stdout | from_json).primary
 
 - name: Set up the observers of the cluster
@@ -206,6 +225,15 @@
           + groups[resilience_gateways_group | default('gateways')] | default([])
           + groups[resilience_observers_group | default('observers')] | default([])
           + groups[resilience_etcd_group | default('etcd')] | default([]))
+
+- name: Complete the adoption of a running cluster
+  hosts: "{{ resilience_cluster | default('all') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  tasks:
+    - name: Complete the adoption of the cluster
+      ansible.builtin.include_tasks: tasks/adoption_ended.yml
+      when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
 - name: Mark the setup of new members as complete
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"

@@ -34,6 +34,7 @@ NOT_IN_LAB = {
     "retire_repository_key": "needs a rotated key: tests/rotation",
     "rotate_certificates": "needs new certificates: tests/rotation",
     "rotate_passwords": "needs new passwords: tests/acceptance/test_passwords.py",
+    "adoption_undo": "needs an adopted cluster: tests/acceptance/test_adoption.py",
     "restore_commit": "needs a restore before it: drill data_loss",
     "restore_table": "needs a damaged table and a time: tests/unit/plugins/modules/test_restored_table.py",
     "restore_copy": "leaves a server that runs for hours: tests/acceptance/test_everyday.py",

@@ -16,6 +16,7 @@
     ruled_out: >-
       {{ 'resilience_site_trial is false' if resilience_site_trial | default('') not in ['', none] and not resilience_site_trial | bool
          else 'this run selects tasks by their tags' if 'all' not in ansible_run_tags or 'upkeep' in ansible_skip_tags
+         else 'the cluster is being adopted' if __resilience_adopting
          else 'the cluster has no observer' if not observer else '' }}
     obstacle: "{{ ruled_out or hostvars[asks].site_obstacle | default(observer ~ ' shows no record of a complete setup') }}"
   roles:

@@ -100,6 +100,12 @@ options:
     type: list
     elements: path
     default: []
+  adopted:
+    description: >-
+      The operator's places that an adoption takes over. They are no obstacle, and this module does not record them.
+    type: list
+    elements: path
+    default: []
   root:
     description: Root directory of the files to check. Change it to check an image that is not running.
     type: path
@@ -141,6 +147,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.owners
     Port,
     Server,
     Wanted,
+    adopting,
     findings,
     told,
 )
@@ -174,6 +181,7 @@ def main() -> None:
             "server": {"type": "dict", "options": SERVER},
             "repository": {"type": "path"},
             "neighbours": {"type": "list", "elements": "path", "default": []},
+            "adopted": {"type": "list", "elements": "path", "default": []},
             "root": {"type": "path", "default": "/"},
         },
         supports_check_mode=True,
@@ -188,9 +196,16 @@ def main() -> None:
 class Obstacles(RefusedError):
     """The roles would replace or disturb something that belongs to the operator."""
 
-    def __init__(self, host: str, found: list[Finding]) -> None:
+    def __init__(self, host: str, found: list[Finding], adoption: dict[str, t.Any]) -> None:
         message, step, shell = told(host, found)
-        super().__init__(message, next_step=step, next_shell=shell)
+        if adoption:
+            lasting = ", ".join(name for name in adoption if name != "resilience_adopt")
+            step, shell = (
+                f"to adopt this cluster with its data, run the playbook site with resilience_adopt="
+                f"{adoption['resilience_adopt']}, first with --check --diff"
+                + (f". Later runs need {lasting} in the inventory" if lasting else "") + f". Otherwise, {step}"
+            ), None  # fmt: skip
+        super().__init__(message, next_step=step, next_shell=shell, next_variables=adoption or None)
         self.findings = [dataclasses.asdict(one) for one in found]
 
     def as_result(self) -> dict[str, t.Any]:
@@ -206,9 +221,12 @@ def survey(given: dict[str, t.Any], *, check_mode: bool) -> dict[str, t.Any]:
         directories = (given["server"]["config_dir"], given["server"]["data_dir"])
         known_by.update(dict.fromkeys(directories, given["server"]["known_by"]))
     seen = host.found(wanted, known_by)
-    obstacles = findings(wanted, seen)
+    adopted = set(given["adopted"])
+    obstacles = findings(wanted, dataclasses.replace(seen, claimed=seen.claimed | adopted))
     if obstacles:
-        raise Obstacles(given["host"], obstacles)
+        raise Obstacles(given["host"], obstacles, {} if adopted else adopting(wanted, seen, given["cluster"]))
+    # The adoption records its places when it has kept their originals.
+    known_by = {place: mark for place, mark in known_by.items() if place not in adopted}
     unclaimed = sorted(known_by.keys() - (seen.claimed if host.has_claims() else set()))
     changed = given["state"] == "claimed" and bool(unclaimed)
     if changed and not check_mode:

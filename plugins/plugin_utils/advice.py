@@ -60,7 +60,7 @@ OPTIONS: t.Final = {
 OF_ONE_RUN: t.Final = re.compile(
     r"resilience_(cluster|confirm|approval|requester|alert|incident_state|break_glass|severity\w*|status_file|detection_\w+|budget_burn|rebase"
     r"|(accept|lost|candidate|home|restore|rejoin|retire|backup|verify|report|drill|training|gameday|exercise|continuity_strict|baseline)\w*"
-    r"|clusters|copy_\w+|fleet_\w+|site_trial|configure_(deadline_seconds|report)|table\w*"
+    r"|adopt|clusters|copy_\w+|fleet_\w+|site_trial|configure_(deadline_seconds|report)|table\w*"
     r"|repository_(before|hide_newer)|scenarios?|controls|repeat|incident\w*|slot|trainee|runbook(?!_directory)\w*)|\w+_allowed"
 )
 SECRET: t.Final = re.compile(

@@ -13,9 +13,7 @@ After a failed test, the lab is repaired before the next test.
 from __future__ import annotations
 
 import contextlib
-import json
 import os
-import subprocess
 import typing as t
 from pathlib import Path
 
@@ -23,17 +21,10 @@ import following
 import pytest
 from advice_faults import in_inventory
 from lab_hosts import Lab
+from labs import FOLDER, LAB, play
 from rounds import Bench
 
 HERE = Path(__file__).parent
-TOP = HERE.parents[1]
-FOLDER = TOP / "build" / "acceptance"
-#: Name and addresses differ from those of every other lab.
-LAB = {
-    "lab_name": "acceptance", "lab_subnet": "198.19.192.0/20", "lab_directory": str(FOLDER / "lab"),
-    "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
-    "resilience_evidence_directory": str(FOLDER / "evidence"),
-}  # fmt: skip
 #: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
 LAST = (
     "test_advice_keys.py",
@@ -58,12 +49,6 @@ def pytest_runtest_makereport(item: pytest.Item) -> object:
     if report.failed:
         item.session.stash[FAILED] = True
     return report
-
-
-def play(playbook: str, inventory: str, lab: dict[str, t.Any]) -> None:
-    variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
-    command = ["ansible-playbook", "-i", inventory, *variables, f"fraiseql.resilience.{playbook}"]
-    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)
 
 
 def created(lab: dict[str, t.Any]) -> t.Iterator[Lab]:

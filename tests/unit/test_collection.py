@@ -37,7 +37,7 @@ RUNS = ("meta", "plugins", "roles", "playbooks")
 DESTRUCTIVE = {
     "configure", "switchover", "failover", "failback", "rejoin", "restore", "restore_commit", "repository_restore",
     "controls", "retire_repository_key", "rotate_certificates", "rotate_passwords",
-    "rotate_repository_key", "trainings/started",
+    "rotate_repository_key", "trainings/started", "adoption_undo",
 } | {
     f"drills/{path.stem}"
     for path in (TOP / "playbooks" / "drills").glob("*.yml")

@@ -20,7 +20,7 @@ ROWS = (
     {"recovery"},
     {"tables"},
     {"configuration"},
-    {"probe"},
+    {"adoption", "probe"},
     {"health"},
     {"incident"},
     {"continuity"},

@@ -81,6 +81,15 @@ class Host:
             | {path.name for path in self.at("/etc/systemd/system").glob("*.socket")},
         )
 
+    def servers(self) -> list[Server]:
+        """All PostgreSQL clusters, running or not."""
+        return list(self._servers(self._processes()))
+
+    def unit_of(self, pid: int) -> str:
+        """The systemd unit of a process; empty if it has none."""
+        units = UNIT.findall(self.text(f"/proc/{pid}/cgroup"))
+        return units[-1] if units else ""
+
     def has_claims(self) -> bool:
         return self.at(CLAIMS).exists()
 
@@ -128,8 +137,7 @@ class Host:
             space = self._link(f"/proc/{path.name}/ns/pid")
             if own and space and space != own:
                 continue
-            units = UNIT.findall(self.text(f"/proc/{path.name}/cgroup"))
-            found[int(path.name)] = (self.text(f"/proc/{path.name}/comm").strip(), units[-1] if units else "")
+            found[int(path.name)] = (self.text(f"/proc/{path.name}/comm").strip(), self.unit_of(int(path.name)))
         return found
 
     def _link(self, path: str) -> str:

@@ -9,8 +9,12 @@ that a role writes belongs to the operator, and a role must not touch it.
 
 from __future__ import annotations
 
+import re
 import typing as t
 from dataclasses import dataclass, field
+
+#: The user postgres chooses a server's name and path. Ansible would evaluate a template in them on the control node.
+PLAIN_PATH = re.compile(r"[A-Za-z0-9._/-]+")
 
 
 @dataclass(frozen=True)
@@ -113,7 +117,7 @@ def _server_findings(wanted: Wanted, own: Server, found: Found) -> t.Iterator[Fi
                 "postgresql", server.config_dir,
                 f"PostgreSQL cluster {server.name} keeps its data in {server.data_dir or 'an unknown directory'}, "
                 f"but this collection expects them in {own.data_dir}",
-                f"stop the cluster, move its data to {own.data_dir}, and correct data_directory",
+                f"set resilience_postgresql_data_directory to {server.data_dir or 'that directory'} in the inventory",
             )  # fmt: skip
     if not configured and not ours and own.data_dir in found.occupied and found.slots.isdisjoint(wanted.slots):
         yield Finding(
@@ -182,6 +186,34 @@ def _may_hold(listener: Listener, port: Port, units: frozenset[str]) -> bool:
     if listener.unit and listener.program != "systemd":
         return listener.unit in port.units
     return not units.isdisjoint(port.units)
+
+
+def adopting(wanted: Wanted, found: Found, cluster: str) -> dict[str, t.Any]:
+    """The variables with which the playbook site adopts the host's cluster. Empty unless there is exactly one."""
+    own = wanted.server
+    foreign = [
+        server for server in found.servers
+        if server.name and server.pid and not server.unused and server.data_dir not in wanted.neighbours
+    ]  # fmt: skip
+    if own is None or any(server.config_dir in found.claimed for server in found.servers):
+        return {}
+    foreign = [server for server in foreign if server.config_dir == own.config_dir] or foreign
+    if len(foreign) != 1:
+        return {}
+    [server] = foreign
+    if not (PLAIN_PATH.fullmatch(server.name + server.data_dir) and server.name.split("/")[0].isdecimal()):
+        return {}
+    version, name = server.name.split("/")
+    same = server.config_dir == own.config_dir
+    differing = {
+        "resilience_postgresql_version": (int(version), own.config_dir.split("/")[-2] != version),
+        "resilience_postgresql_cluster_name": (name, own.config_dir.split("/")[-1] != name),
+        "resilience_postgresql_port": (server.port, server.port != own.port),
+        "resilience_postgresql_data_directory": (
+            server.data_dir, server.data_dir != (own.data_dir if same else f"/var/lib/postgresql/{server.name}"),
+        ),
+    }  # fmt: skip
+    return {"resilience_adopt": cluster, **{key: value for key, (value, differs) in differing.items() if differs}}
 
 
 def told(host: str, found: t.Sequence[Finding]) -> tuple[str, str, str | None]:

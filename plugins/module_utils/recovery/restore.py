@@ -45,6 +45,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time, target_time
 
+#: Exists on the members of an adopted cluster.
+ADOPTED = Path("/etc/fraiseql-resilience/adopted.json")
 STATE = Path("/var/lib/fraiseql-resilience/restore.json")
 RESTORE_WAL = "/usr/local/lib/fraiseql-resilience/restore_wal.py"
 #: Timeout in seconds for one segment. After that, restore_wal.py tries to get it.
@@ -270,11 +272,23 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
         # only this case uses it.
         done = client.call("--target-timeline=current", *arguments, timeout=timeout)
         demotion.forget_target(place.data_dir)
+    forget_overrides(place.data_dir)
     if request.type != "default":
         # These data end elsewhere, so the LSN that an earlier run had to reach does not apply.
         received_wal.forget_demand()
     write_state({"state": "restored", "kept": kept, "options": request.options(client)})
     return {**planned, "kept": kept, "reused": reused, "seconds": round(done.seconds, 3)}
+
+
+def forget_overrides(data_dir: Path, adopted: Path = ADOPTED) -> None:
+    """Remove the values of ALTER SYSTEM that an adoption has reset. A backup from before the adoption has them."""
+    names = json.loads(owned_files.read(adopted) or "{}").get("managed")
+    if not names:
+        return
+    settings = data_dir / "postgresql.auto.conf"
+    lines = (owned_files.read(settings) or "").splitlines(keepends=True)
+    kept = [line for line in lines if line.partition("=")[0].strip().lower() not in names]
+    owned_files.write(settings, "".join(kept), mode=0o600)
 
 
 def read_state() -> dict[str, t.Any]:

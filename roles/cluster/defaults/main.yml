@@ -54,6 +54,10 @@ resilience_secure_logging: true
 resilience_postgresql_version: "{{ {'12': 15, '13': 17}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
 # Name of the Debian cluster, as in pg_lsclusters.
 resilience_postgresql_cluster_name: main
+# Data directory of PostgreSQL.
+resilience_postgresql_data_directory: "/var/lib/postgresql/{{ resilience_postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
+# Name of a running cluster that the playbook site may adopt. Without this, it refuses a cluster that it did not create.
+resilience_adopt: ""
 # TCP port of PostgreSQL.
 resilience_postgresql_port: 5432
 # Data directories of other PostgreSQL clusters that stay on a member. Without this, a host with a PostgreSQL cluster is refused.

@@ -211,6 +211,14 @@ argument_specs:
         description: TCP port of PostgreSQL.
         type: int
         default: 5432
+      resilience_postgresql_data_directory:
+        description: Data directory of PostgreSQL. This variable moves no data.
+        type: str
+        default: "/var/lib/postgresql/{{ resilience_postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
+      resilience_adopt:
+        description: Name of a running cluster that the playbook site may adopt. Without this, it refuses a cluster that it did not create.
+        type: str
+        default: ""
       resilience_neighbours:
         description: >-
           Data directories of other PostgreSQL clusters that stay on a member beside this one. They need their own

@@ -7,6 +7,8 @@
       command -v runuser >/dev/null || echo 'no sbin'
       grep --no-filename --only-matching '"cluster": "[^"]*"' \
         {{ __resilience_root | quote }}/etc/fraiseql-resilience/*.json 2>/dev/null
+      test -e {{ __resilience_root | quote }}/etc/fraiseql-resilience/adopted.json && echo adopted
+      test -e {{ __resilience_root | quote }}/var/lib/fraiseql-resilience-adoption/unfinished && echo adopting
       true
   register: __resilience_known
 

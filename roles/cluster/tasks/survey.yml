@@ -13,6 +13,7 @@
       {{ (pgbackrest_repo1_path | default('/var/lib/pgbackrest'))
          if 'pgbackrest' in __resilience_surveying and inventory_hostname in groups[resilience_repositories_group] | default([]) else omit }}
     neighbours: "{{ resilience_neighbours }}"
+    adopted: "{{ __resilience_found.host.places | default([]) if __resilience_adopting else [] }}"
   register: __resilience_survey
   any_errors_fatal: true
 

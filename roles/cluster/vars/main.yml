@@ -4,6 +4,17 @@ __resilience_members: "{{ groups[resilience_members_group] | default([]) | selec
 # that a slot may not have.
 __resilience_confirmers: "{{ __resilience_members + __resilience_receivers | map(attribute='name') }}"
 __resilience_slots: "{{ __resilience_confirmers | map('lower') | map('regex_replace', '[^a-z0-9_]', '_') }}"
+# Only members and pg_receivewal in this member's region confirm its commits, because a distant one would slow down every commit.
+__resilience_near: >-
+  {{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('resilience_region', 'defined')
+     | selectattr('resilience_region', '==', resilience_region) | map(attribute='inventory_hostname') }}
+__resilience_near_confirmers: >-
+  {{ __resilience_members | difference([inventory_hostname]) | select('in', __resilience_near)
+     + __resilience_receivers | selectattr('host', 'in', __resilience_near) | map(attribute='name') }}
+# How many of them must confirm each commit.
+__resilience_needed: >-
+  {{ 0 if resilience_protection == 'async' else [1, __resilience_near_confirmers | length] | min if resilience_protection == 'sync'
+     else __resilience_near_confirmers | length }}
 # Hosts that run pg_receivewal, with its application_name. pgbackrest_receiver_enabled may be set for the repository host or for all hosts.
 __resilience_receivers: >-
   {%- set found = [] -%}
@@ -135,7 +146,7 @@ __resilience_root: /
 # Version 0 means an unknown Debian release. Role postgresql refuses it.
 __resilience_server: >-
   {{ {'config_dir': '/etc/postgresql/%s/%s' | format(resilience_postgresql_version, resilience_postgresql_cluster_name),
-      'data_dir': '/var/lib/postgresql/%s/%s' | format(resilience_postgresql_version, resilience_postgresql_cluster_name),
+      'data_dir': resilience_postgresql_data_directory,
       'port': resilience_postgresql_port | int, 'slots': __resilience_slots,
       'known_by': '/etc/fraiseql-resilience/member.json'}
      if 'postgresql' in __resilience_surveying and resilience_postgresql_version | int > 0 else none }}
@@ -237,3 +248,29 @@ __resilience_layout:
   resilience_ha_engine: "{{ resilience_ha_engine }}"
   resilience_password_generation: "{{ resilience_password_generation | int }}"
 __resilience_layout_file: "{{ __resilience_root }}/etc/fraiseql-resilience/layout.json"
+# Whether this run adopts the cluster. tasks/adoption.yml makes the plan.
+__resilience_adopting: "{{ __resilience_adoption.adopts | default(false) }}"
+# What tasks/sole.yml found on the cluster's hosts.
+__resilience_told: >-
+  {{ groups[resilience_cluster] | select('in', ansible_play_hosts) | map('extract', hostvars, ['__resilience_known', 'stdout_lines']) | flatten }}
+__resilience_adopt_asked: "{{ resilience_adopt | default('', true) | string == resilience_cluster | string or 'adopting' in __resilience_told }}"
+# The host that reports for the cluster.
+__resilience_speaker: "{{ ansible_play_hosts | select('in', groups[resilience_cluster]) | first }}"
+__resilience_repositories: "{{ groups[resilience_repositories_group] | default([]) | select('in', groups[resilience_cluster]) }}"
+__resilience_adoptees: "{{ __resilience_members + __resilience_repositories }}"
+# Hosts that keep the operator's settings and rules for new members.
+__resilience_keepers: >-
+  {{ groups[resilience_observers_group] | default([]) | select('in', groups[resilience_cluster]) | list + __resilience_repositories }}
+# The options of the modules adoption and adoption_info.
+__resilience_adoptee: >-
+  {{ {'config_dir': '/etc/postgresql/%s/%s' | format(resilience_postgresql_version, resilience_postgresql_cluster_name),
+      'data_dir': resilience_postgresql_data_directory, 'port': resilience_postgresql_port | int, 'stanza': resilience_stanza | string,
+      'roles': [resilience_probe_user, resilience_monitor_user, resilience_replication_user], 'database': resilience_probe_database,
+      'slots': __resilience_slots, 'settings': postgresql_settings | default({}) | list,
+      'archive_also': postgresql_archive_also | default('')} }}
+__resilience_adopted_repository: >-
+  {{ {'stanza': resilience_stanza | string, 'path': pgbackrest_repo1_path | default('/var/lib/pgbackrest'),
+      'user': pgbackrest_user | default('postgres'), 'passphrase': resilience_cipher_passphrase,
+      'encrypted': pgbackrest_repo1_encrypted | default(true) | bool, 'retention_days': resilience_objectives.retention_days | int} }}
+# Whether the primary of an adopted cluster cannot archive WAL until it restarts.
+__resilience_unarchived: "{{ __resilience_adopting and hostvars[__resilience_adoption.primary].__postgresql_unarchived | default(false) }}"

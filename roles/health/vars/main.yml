@@ -22,7 +22,7 @@ __health_details_hosts: >-
   {%- endfor -%}
   {{ found }}
 __health_place: "{{ (health_listen_address | regex_replace('^(.*:.*)$', '[\\1]') ~ ':') if health_listen_address else '' }}"
-__health_data: "/var/lib/postgresql/{{ resilience_postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
+__health_data: "{{ resilience_postgresql_data_directory }}"
 # URL of each host's health agent.
 __health_agents: >-
   {%- set found = {} -%}

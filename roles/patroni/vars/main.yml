@@ -2,7 +2,7 @@
 __patroni_members: "{{ groups[resilience_members_group] | select('in', groups[resilience_cluster]) }}"
 __patroni_version: "{{ resilience_postgresql_version | int }}"
 __patroni_name: "{{ __patroni_version }}/{{ resilience_postgresql_cluster_name }}"
-__patroni_data: "/var/lib/postgresql/{{ __patroni_name }}"
+__patroni_data: "{{ resilience_postgresql_data_directory }}"
 __patroni_config: "/etc/postgresql/{{ __patroni_name }}"
 __patroni_server_unit: "postgresql@{{ __patroni_version }}-{{ resilience_postgresql_cluster_name }}.service"
 __patroni_home: "{{ patroni_region | default(hostvars[__patroni_members | first].resilience_region, true) | string }}"

@@ -3,6 +3,8 @@
 pgbackrest_user: postgres
 # Directory of repository 1 on the repository host.
 pgbackrest_repo1_path: /var/lib/pgbackrest
+# Whether repository 1 is encrypted. Set it to false only to adopt a repository without encryption.
+pgbackrest_repo1_encrypted: true
 # Generation of the key of repositories 1 and 2. Only the playbook rotate_repository_key sets it.
 pgbackrest_serving_generation: "{{ resilience_cipher_generation }}"
 # Whether this host may switch to another generation of the key. Only the playbook rotate_repository_key sets it.
@@ -44,8 +46,7 @@ pgbackrest_log_path: /var/log/pgbackrest
 # Major version of PostgreSQL on the members. The default is the Debian release's version.
 pgbackrest_postgresql_version: "{{ resilience_postgresql_version }}"
 # Data directory on the members.
-pgbackrest_postgresql_path: >-
-  {{ '/var/lib/postgresql/%s/%s' | format(pgbackrest_postgresql_version, resilience_postgresql_cluster_name) }}
+pgbackrest_postgresql_path: "{{ resilience_postgresql_data_directory }}"
 # TCP port of PostgreSQL on the members. It is part of the socket's name.
 pgbackrest_postgresql_port: "{{ resilience_postgresql_port }}"
 # Directory of PostgreSQL's socket on the members.

@@ -22,6 +22,12 @@ argument_specs:
         description: Directory of repository 1 on the repository host.
         type: path
         default: /var/lib/pgbackrest
+      pgbackrest_repo1_encrypted:
+        description: >-
+          Whether repository 1 is encrypted. Set it to false only to adopt a repository without encryption. It applies to the first
+          generation of the key.
+        type: bool
+        default: true
       pgbackrest_serving_generation:
         description:
           - Generation of the key of repositories 1 and 2.
@@ -114,8 +120,7 @@ argument_specs:
       pgbackrest_postgresql_path:
         description: Data directory on the members.
         type: path
-        default: >-
-          {{ '/var/lib/postgresql/%s/%s' | format(pgbackrest_postgresql_version, resilience_postgresql_cluster_name) }}
+        default: "{{ resilience_postgresql_data_directory }}"
       pgbackrest_postgresql_port:
         description: TCP port of PostgreSQL on the members. It is part of the socket's name.
         type: int

@@ -1,9 +1,23 @@
 ---
 - name: configure | Read pgBackRest's version
   fraiseql.resilience.shell_info:
-    cmd: pgbackrest version
+    cmd: |
+      pgbackrest version || exit
+      runuser --user={{ pgbackrest_user | quote }} -- head --bytes=8 \
+        {{ (pgbackrest_repo1_path ~ '/backup/' ~ resilience_stanza ~ '/backup.info') | quote }} 2>/dev/null |
+        sed -n 's/^Salted__$/encrypted/p; s/^.backrest*$/plain/p'
   register: __pgbackrest_answer
   when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
+
+- name: configure | Check that pgbackrest_repo1_encrypted describes the repository
+  fraiseql.resilience.require:
+    that: ('plain' if pgbackrest_repo1_encrypted | bool else 'encrypted') not in __pgbackrest_answer.stdout_lines | default([])
+    message: >-
+      pgbackrest_repo1_encrypted is {{ pgbackrest_repo1_encrypted | bool | lower }}, but the repository in {{ pgbackrest_repo1_path }} is
+      {{ 'not ' if pgbackrest_repo1_encrypted | bool else '' }}encrypted
+    kind: input
+    next_step: set pgbackrest_repo1_encrypted to {{ (not pgbackrest_repo1_encrypted | bool) | lower }} in the inventory
+  when: __pgbackrest_is_repository | bool
 
 - name: configure | Create the directories of pgBackRest
   fraiseql.resilience.files:
@@ -16,6 +30,15 @@
   no_log: "{{ resilience_secure_logging | bool }}"
   notify: Reload the pgBackRest server
   when: not (__pgbackrest_is_repository | bool and __pgbackrest_switch | bool)
+
+# The host has kept their originals.
+- name: configure | Remove the operator's files that pgBackRest would prefer to /etc/pgbackrest.conf
+  fraiseql.resilience.owned_files:
+    files:
+      - {dest: "{{ item }}", state: absent}
+  loop: "{{ __resilience_found.host.superseded | default([]) if __resilience_adopting else [] }}"
+  diff: false
+  notify: Reload the pgBackRest server
 
 - name: configure | Switch the repository host to another encryption key
   ansible.builtin.include_tasks:

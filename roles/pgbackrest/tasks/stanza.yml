@@ -5,9 +5,10 @@
     stanza: "{{ resilience_stanza }}"
     repos: "{{ __pgbackrest_repos }}"
     user: "{{ pgbackrest_user }}"
+    check: "{{ not __resilience_unarchived }}"
     timeout: "{{ 3 * pgbackrest_archive_timeout | int + 60 }}"
   register: __pgbackrest_stanza
-  when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
+  when: not (ansible_check_mode and (__resilience_apt | default({}) is changed or __resilience_adopting))
 
 - name: stanza | Take missing full backups in each repository
   fraiseql.resilience.pgbackrest_backup:
@@ -20,4 +21,6 @@
   loop: "{{ __pgbackrest_repos }}"
   loop_control:
     label: "repository {{ item }}"
-  when: not (ansible_check_mode and (__pgbackrest_stanza is skipped or __pgbackrest_stanza is changed))
+  when:
+    - not __resilience_unarchived
+    - not (ansible_check_mode and (__pgbackrest_stanza is skipped or __pgbackrest_stanza is changed))

@@ -44,9 +44,10 @@ __pgbackrest_paths: >-
   {%- set own = hostvars[host] -%}
   {%- set name = own.resilience_postgresql_cluster_name | default(resilience_postgresql_cluster_name) -%}
   {%- set version = own.resilience_postgresql_version | default(pgbackrest_postgresql_version) -%}
-  {%- set _ = found.update({host: own.pgbackrest_postgresql_path | default(
-        pgbackrest_postgresql_path if [name, version | string] == [resilience_postgresql_cluster_name, pgbackrest_postgresql_version | string]
-        else '/var/lib/postgresql/%s/%s' | format(version, name))}) -%}
+  {%- set _ = found.update({host: own.pgbackrest_postgresql_path | default(own.resilience_postgresql_data_directory)
+        | default('/var/lib/postgresql/%s/%s' | format(version, name)
+          if [name, version | string] != [resilience_postgresql_cluster_name, resilience_postgresql_version | string]
+          else pgbackrest_postgresql_path)}) -%}
   {%- endfor -%}
   {{ found }}
 # On members, role postgresql creates the collection's own directories.

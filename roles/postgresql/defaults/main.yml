@@ -25,6 +25,8 @@ postgresql_max_slot_wal_keep_size_mb: 4096
 postgresql_archive_timeout_seconds: 60
 # Seconds that archiving a segment may take. Together with the timeout, it must not exceed rpo_seconds.
 postgresql_archive_push_seconds: 60
+# Another archive_command that also gets each segment, after pgBackRest. Use it while backups of another program are still needed.
+postgresql_archive_also: ""
 # Seconds without a message after which a replication connection is closed.
 postgresql_wal_timeout_seconds: 5
 # Seconds that replay waits for queries on a standby before it cancels them. A higher value makes a failover slower.

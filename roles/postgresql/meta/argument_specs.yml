@@ -90,6 +90,12 @@ argument_specs:
           Locale of a new cluster. Members and repository hosts need it. C(C.UTF-8) exists on every Debian host.
         type: str
         default: C.UTF-8
+      postgresql_archive_also:
+        description: >-
+          Another archive_command that also gets each segment, after pgBackRest. Use it while backups of another program are still needed.
+          It must work on every member: if it fails, WAL stays on the primary.
+        type: str
+        default: ""
       postgresql_hba_entries:
         description: >-
           Lines for pg_hba.conf. They follow the lines for the collection's own roles, and precede the general lines for applications.

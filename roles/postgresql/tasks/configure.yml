@@ -7,6 +7,8 @@
       test -e {{ (__postgresql_config ~ '/postgresql.conf') | quote }} && echo config
       test -e {{ __postgresql_half_made | quote }} && echo half-made
       test -e /etc/patroni/config.yml && echo managed
+      test -e /etc/fraiseql-resilience/member.json && echo member
+      test -e /etc/fraiseql-resilience/adopted.json && echo adopted
       for place in {{ __postgresql_places | map('quote') | join(' ') }}; do
         getent ahosts "$place" | while read -r address _; do echo "address $place $address"; done | sort -u
       done
@@ -36,6 +38,13 @@
     next_step: correct resilience_postgresql_version and resilience_postgresql_cluster_name. To create the cluster, run the playbook site
     next_playbook: site
   when: not __resilience_restarts_here | default(true)
+
+- name: configure | Read the operator's settings and rules if the cluster was adopted
+  ansible.builtin.include_tasks:
+    file: adopted.yml
+    apply:
+      tags: [postgresql_configure]
+  when: "'adopted' in __postgresql_there.stdout_lines or 'member' not in __postgresql_there.stdout_lines"
 
 - name: configure | Check that PostgreSQL listed its connected clients
   fraiseql.resilience.require:
@@ -145,6 +154,13 @@
   when: __postgresql_to_make | bool
   changed_when: true
 
+- name: configure | Prepare the member of an adopted cluster for the collection's files
+  ansible.builtin.include_tasks:
+    file: adopted_files.yml
+    apply:
+      tags: [postgresql_configure]
+  when: __postgresql_adopted | default({}) | length > 0 and not (ansible_check_mode and __postgresql_to_make | bool)
+
 # A member with data serves clients, so a temporary server tries the files first. A new member has nothing to lose.
 - name: configure | Write conf.d/resilience.conf and pg_hba.conf after a temporary PostgreSQL has tried them
   fraiseql.resilience.files:
@@ -175,6 +191,9 @@
       {% for user in ['postgres', health_user | default('postgres')] | unique %}
       resilience {{ user }} resilience_health
       resilience {{ user }} resilience_reader
+      {% endfor %}
+      {% for line in __postgresql_adopted.ident | default([]) %}
+      {{ line }}
       {% endfor %}
   notify: Reload PostgreSQL
   when: not (ansible_check_mode and __postgresql_to_make | bool)

@@ -12,4 +12,4 @@
   vars:
     tls_readers: [postgres]
     tls_notify: [Reload PostgreSQL]
-  when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
+  when: not __postgresql_uninstalled

@@ -5,12 +5,11 @@
 - name: Install PostgreSQL
   ansible.builtin.import_tasks: install.yml
   tags: [postgresql_install]
-# In check mode, the following tasks need a host on which PostgreSQL is already installed.
 - name: Configure PostgreSQL
   ansible.builtin.import_tasks: configure.yml
-  when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
+  when: not __postgresql_uninstalled
   tags: [postgresql_configure]
 - name: Start PostgreSQL on a member that has data
   ansible.builtin.import_tasks: run.yml
-  when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
+  when: not __postgresql_uninstalled
   tags: [postgresql_run]

@@ -31,7 +31,8 @@
       --pgdata={{ __postgresql_data }} there as user postgres, then run this command again
     next_variables: {}
     changed: true
-  when: __postgresql_has_data | bool
+  # Switching them on needs a long outage. The health agent of an adopted member warns instead.
+  when: __postgresql_has_data | bool and not __postgresql_adopted | default({})
 
 - name: run | Check that at most one member is primary
   fraiseql.resilience.require:
@@ -49,6 +50,7 @@
   when:
     - __postgresql_has_data | bool
     - (__postgresql_answer.stdout | from_json).role == 'primary'
+    - not ansible_check_mode or 'member' in __postgresql_there.stdout_lines
 
 - name: run | Restart members, or show which wait for a restart
   ansible.builtin.include_tasks: restarts.yml

@@ -4,7 +4,7 @@ __postgresql_bootstrap_member: "{{ postgresql_bootstrap_member | default(__postg
 __postgresql_version: "{{ resilience_postgresql_version | int }}"
 __postgresql_name: "{{ __postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
 __postgresql_config: "/etc/postgresql/{{ __postgresql_name }}"
-__postgresql_data: "/var/lib/postgresql/{{ __postgresql_name }}"
+__postgresql_data: "{{ resilience_postgresql_data_directory }}"
 __postgresql_try: >-
   /usr/local/lib/fraiseql-resilience/try_postgresql.py --config {{ __postgresql_config }} --name NAME
   --programs /usr/lib/postgresql/{{ __postgresql_version }}/bin %s
@@ -155,7 +155,7 @@ __postgresql_clients: >-
 __postgresql_locked_out: >-
   {%- set found = [] -%}
   {%- set own = __postgresql_there.stdout_lines | select('match', 'own ') | map('split') | flatten -%}
-  {%- for line in __postgresql_there.stdout_lines | select('match', '(client|refused) ') -%}
+  {%- for line in __postgresql_there.stdout_lines | select('match', 'refused ' if __postgresql_adopted | default({}) else '(client|refused) ') -%}
   {%- set kind, address, role = line.split(' ', 2) -%}
   {%- set known = __postgresql_own_roles + ([role] if kind == 'client' else []) if address in own else [] -%}
   {%- for source in __postgresql_sources if [address ~ '/32', address ~ '/128'] | intersect(source.addresses) -%}
@@ -225,3 +225,26 @@ __postgresql_waiting: >-
 __postgresql_restarts: >-
   {{ __postgresql_waiting | fraiseql.resilience.restart_plan(allowed=postgresql_restart_allowed | bool,
      primary_allowed=postgresql_restart_primary_allowed | bool, playbook=__postgresql_restart_playbook) }}
+# In pg_hba.conf of an adopted cluster, the operator's lines follow this line.
+__postgresql_border: "# The lines below are yours. The playbook site does not change them."
+__postgresql_newline: "\n"
+# The hosts that keep what new members inherit. An operation has chosen an observer that answers.
+__postgresql_keepers: "{{ (groups['resilience_observer_' ~ resilience_cluster] | default([]) + __resilience_keepers) | unique }}"
+# The operator's values of managed settings in an adopted cluster. A variable in the inventory replaces such a value.
+__postgresql_kept: >-
+  {%- set variables = {
+        'max_replication_slots': 'postgresql_max_wal_senders', 'max_slot_wal_keep_size': 'postgresql_max_slot_wal_keep_size_mb',
+        'max_standby_streaming_delay': 'postgresql_standby_delay_seconds', 'wal_keep_size': 'postgresql_wal_keep_size_mb'} -%}
+  {%- set found = {} -%}
+  {%- for name, value in (__postgresql_adopted.kept | default({})).items()
+      if variables[name] | default('postgresql_' ~ name) not in hostvars[inventory_hostname] -%}
+  {%- set _ = found.update({name: "'%s'" | format(value | replace("'", "''"))}) -%}
+  {%- endfor -%}
+  {{ found }}
+__postgresql_earlier_archive: >-
+  {{ __resilience_found.host.server.archive_command
+     if inventory_hostname in __resilience_adoption.members | default([]) and not ansible_check_mode
+     and not __postgresql_stanza_exists | default(false) else none }}
+# In check mode, the tasks that configure and start PostgreSQL need a host on which it is installed.
+__postgresql_uninstalled: >-
+  {{ ansible_check_mode and __resilience_apt | default({}) is changed and inventory_hostname not in __resilience_adoption.members | default([]) }}

@@ -1,7 +1,7 @@
 ---
 # In the playbook site, standbys may still be missing.
 - name: configure | Check that enough standbys can confirm commits
-  when: not __resilience_restarts_here | default(true) and __replication_needed | int > 0
+  when: not __resilience_restarts_here | default(true) and __resilience_needed | int > 0
   block:
     - name: configure | Read which standbys stream from this member
       fraiseql.resilience.shell_info:
@@ -14,24 +14,17 @@
 
     - name: configure | Check that commits would not wait for missing standbys
       fraiseql.resilience.require:
-        that: "'primary' not in __replication_streams.stdout_lines or __replication_streaming | length >= __replication_needed | int"
+        that: "'primary' not in __replication_streams.stdout_lines or __replication_streaming | length >= __resilience_needed | int"
         message: >-
-          Commits would wait for {{ __replication_needed }} of {{ __replication_confirmers | join(', ') }}, but only
+          Commits would wait for {{ __resilience_needed }} of {{ __resilience_near_confirmers | join(', ') }}, but only
           {{ __replication_streaming | join(', ') | default('none', true) }} stream from {{ inventory_hostname }}
         kind: input
         next_step: correct resilience_protection or pgbackrest_receiver_name, or repair the missing standbys
       vars:
-        __replication_streaming: "{{ __replication_confirmers | select('in', __replication_streams.stdout_lines | map('regex_replace', '^from ', '')) }}"
+        __replication_streaming: "{{ __resilience_near_confirmers | select('in', __replication_streams.stdout_lines | map('regex_replace', '^from ', '')) }}"
 
 - name: configure | Write the password file that the standby uses for replication
-  fraiseql.resilience.files:
-    files:
-      - dest: "/etc/fraiseql-resilience/replication{{ __resilience_turn }}.pgpass"
-        content: "{{ __resilience_replication_pgpass }}\n"
-        owner: postgres
-        group: postgres
-        mode: "0600"
-  no_log: "{{ resilience_secure_logging | bool }}"
+  ansible.builtin.import_tasks: passfile.yml
 
 - name: configure | Write the replication settings and switchover programs
   fraiseql.resilience.files:

@@ -4,22 +4,12 @@ __replication_others: "{{ __replication_members | difference([inventory_hostname
 __replication_version: "{{ resilience_postgresql_version | int }}"
 __replication_name: "{{ __replication_version }}/{{ resilience_postgresql_cluster_name }}"
 __replication_config: "/etc/postgresql/{{ __replication_name }}"
-__replication_data: "/var/lib/postgresql/{{ __replication_name }}"
+__replication_data: "{{ resilience_postgresql_data_directory }}"
 __replication_unit: "postgresql@{{ __replication_version }}-{{ resilience_postgresql_cluster_name }}.service"
 __replication_slots: >-
   {{ (__replication_others + __resilience_receivers | map(attribute='name'))
      | map('lower') | map('regex_replace', '[^a-z0-9_]', '_') }}
-# Only members and pg_receivewal in the same region confirm commits, because a distant one would slow down every commit.
-__replication_near: >-
-  {{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('resilience_region', 'defined')
-     | selectattr('resilience_region', '==', resilience_region) | map(attribute='inventory_hostname') }}
-__replication_confirmers: >-
-  {{ __replication_others | select('in', __replication_near)
-     + __resilience_receivers | selectattr('host', 'in', __replication_near) | map(attribute='name') }}
-# How many of them must confirm each commit.
-__replication_needed: >-
-  {{ 0 if resilience_protection == 'async' else [1, __replication_confirmers | length] | min if resilience_protection == 'sync'
-     else __replication_confirmers | length }}
+__replication_passfile: "/etc/fraiseql-resilience/replication{{ __resilience_turn }}.pgpass"
 # For a primary, the timeline comes from the current WAL file, because pg_control has the old one until the first checkpoint.
 __replication_question: >-
   SELECT json_build_object(

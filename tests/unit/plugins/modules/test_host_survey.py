@@ -56,7 +56,7 @@ class Debian:
     def survey(self, **given: t.Any) -> dict[str, t.Any]:
         everything = {
             "state": "surveyed", "host": "pg-a1", "cluster": "orders", "places": [], "ports": [], "server": None,
-            "repository": None, "neighbours": [], "root": str(self.root), **given,
+            "repository": None, "neighbours": [], "adopted": [], "root": str(self.root), **given,
         }  # fmt: skip
         return host_survey.survey(everything, check_mode=False)
 
@@ -187,3 +187,27 @@ def test_a_pipe_instead_of_a_file_does_not_block_the_survey(debian: Debian) -> N
     (debian.root / "run/postgresql").mkdir(parents=True)
     os.mkfifo(debian.root / "run/postgresql/.s.PGSQL.5432.lock")
     assert debian.survey(server=SERVER)["findings"] == []
+
+
+@pytest.mark.parametrize(
+    ("data", "variables"),
+    [
+        ("/srv/pg", {"resilience_postgresql_data_directory": "/srv/pg"}),
+        ("/var/lib/postgresql/16/shop", {}),
+        ("/srv/{{ lookup(1) }}", None),
+    ],
+)
+def test_the_refusal_names_the_variables_that_adopt(
+    tmp_path: Path, data: str, variables: dict[str, str] | None
+) -> None:
+    host = Debian(tmp_path)
+    host.cluster("/etc/postgresql/16/shop", data, port=5433)
+    host.runs(77, data, 5433, "-D", data)
+    server = {"config_dir": CONFIG, "data_dir": DATA, "port": 5432, "slots": [], "known_by": None}
+    with pytest.raises(host_survey.Obstacles) as refused:
+        host.survey(server=server)
+    named = {
+        "resilience_adopt": "orders", "resilience_postgresql_version": 16, "resilience_postgresql_cluster_name": "shop",
+        "resilience_postgresql_port": 5433,
+    }  # fmt: skip
+    assert refused.value.next_variables == (None if variables is None else named | variables)

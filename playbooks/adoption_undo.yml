@@ -1,0 +1,73 @@
+---
+# Undo the adoption of a cluster: restore its earlier configuration, and stop the collection's services on members and repository host.
+# Data and backups stay, and no member restarts. First move the clients away from the gateways, which then find no primary.
+#
+#   ansible-playbook fraiseql.resilience.adoption_undo -e resilience_cluster=orders -e resilience_confirm=orders
+- name: Check that the undo of the adoption is confirmed and approved
+  ansible.builtin.import_playbook: plays/begin.yml
+  vars:
+    operation: adoption_undo
+    needed_functions: [repositories]
+
+- name: Restore the earlier configuration of members and repository host
+  hosts: >-
+    {{ ['resilience_members_' ~ resilience_cluster | default(''), 'resilience_repositories_' ~ resilience_cluster | default('')]
+       | select('in', groups) | join(':') | default('!all', true) }}
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    is_member: "{{ inventory_hostname in groups['resilience_members_' ~ resilience_cluster] }}"
+  tasks:
+    - name: Check that the earlier configuration still fits the host
+      fraiseql.resilience.adoption:
+        state: undoable
+        members: "{{ groups['resilience_members_' ~ resilience_cluster] }}"
+        cluster: "{{ resilience_cluster }}"
+
+    # All members change at the same time, because commits may wait for the standbys' earlier names.
+    - name: Restore the member's files and settings
+      fraiseql.resilience.adoption:
+        state: restored
+        cluster: "{{ resilience_cluster }}"
+      when: is_member
+
+    - name: Wait until each standby streams with its earlier settings
+      fraiseql.resilience.adoption:
+        state: streaming
+        cluster: "{{ resilience_cluster }}"
+
+    # This stops pg_receivewal, which may have confirmed commits until now.
+    - name: Restore the files of the repository host
+      fraiseql.resilience.adoption:
+        state: restored
+        cluster: "{{ resilience_cluster }}"
+      when: not is_member
+
+    - name: Drop the collection's slots, and give the host back to its operator
+      fraiseql.resilience.adoption:
+        state: forgotten
+        cluster: "{{ resilience_cluster }}"
+      register: forgotten
+
+- name: Sign the evidence of the undo
+  hosts: localhost
+  gather_facts: false
+  vars:
+    hosts_of_cluster: "{{ groups['resilience_members_' ~ resilience_cluster] + groups['resilience_repositories_' ~ resilience_cluster] }}"
+    restored: >-
+      {{ hosts_of_cluster | map('extract', hostvars) | selectattr('forgotten', 'defined') | selectattr('forgotten', 'changed')
+         | map(attribute='inventory_hostname') }}
+  tasks:
+    - name: Sign the list of restored hosts
+      fraiseql.resilience.evidence:
+        state: sealed
+        report:
+          checks:
+            - name: originals_restored
+              verdict: passed
+              reason: "Restored: {{ restored | sort | join(', ') | default('nothing, because no host was adopted', true) }}"
+          not_tested:
+            - Whether the earlier backup jobs work again
+      when: not ansible_check_mode
+      # The observer records which approvals are spent.
+      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"

@@ -1,0 +1,93 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Keeps the files and settings that an adoption changes, and restores them."""
+
+from __future__ import annotations
+
+import base64
+import dataclasses
+import json
+import typing as t
+from pathlib import Path
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption import member_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import old_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import Place
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+
+#: Only root reads this directory: the originals contain passwords.
+FOLDER = "/var/lib/fraiseql-resilience-adoption"
+RECORD = f"{FOLDER}/originals.json"
+UNFINISHED = f"{FOLDER}/unfinished"
+PGBACKREST = ("/etc/pgbackrest.conf", "/etc/pgbackrest", "/etc/systemd/system/pgbackrest.service")
+PGBACKREST_FILES = (PGBACKREST[0], "/etc/pgbackrest/pgbackrest.conf", "/etc/pgbackrest/conf.d/*.conf", PGBACKREST[2])
+#: The collection adds lines to these files. The operator's lines stay, and may change after the adoption.
+SHARED_FILES = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf")
+
+
+@dataclasses.dataclass(frozen=True)
+class Originals:
+    """A host before its adoption. ``config_dir`` is empty if it had no server.
+
+    ``overrides``: values of ALTER SYSTEM. ``slots``: all slots; ``standby_slots``: those that the standbys used.
+    ``members``: the members that had data. ``served``: whether pgBackRest's server ran.
+    """
+
+    files: t.Mapping[str, t.Any]
+    places: t.Sequence[str]
+    served: bool
+    config_dir: str = ""
+    data_dir: str = ""
+    port: int = 0
+    primary: bool = False
+    overrides: t.Mapping[str, str] = dataclasses.field(default_factory=dict)
+    slots: t.Sequence[str] = ()
+    standby_slots: t.Sequence[str] = ()
+    members: t.Sequence[str] = ()
+
+
+def files(config_dir: str) -> dict[str, t.Any]:
+    """The files that an adoption changes, as they are now."""
+    paths = [*PGBACKREST_FILES, *(f"{config_dir}/{name}" for name in SHARED_FILES if config_dir)]
+    return old_files.as_record(old_files.read(map(Place, paths)))
+
+
+def read(host: Host) -> Originals | None:
+    """None if the host was not adopted."""
+    text = host.text(RECORD)
+    return Originals(**json.loads(text)) if text else None
+
+
+def keep(host: Host, originals: Originals) -> None:
+    """Write the record, and mark the adoption as begun."""
+    owned_files.make_directory(host.at(FOLDER), mode=0o700)
+    owned_files.write(host.at(RECORD), json.dumps(dataclasses.asdict(originals)) + "\n", mode=0o600)
+    owned_files.write(host.at(UNFINISHED), mode=0o600)
+
+
+def restore_files(originals: Originals) -> None:
+    """Restore the files. Lines that the operator changed since in a shared file stay."""
+    for path, file in old_files.of_record(originals.files).items():
+        if file is None or Path(path).name not in SHARED_FILES:
+            old_files.write(path, file)
+            continue
+        now = member_facts.without_ours(owned_files.read(Path(path)) or "").encode()
+        edited = now.rstrip() not in (b"", base64.b64decode(file.content).rstrip())
+        old_files.write(path, dataclasses.replace(file, content=base64.b64encode(now).decode()) if edited else file)
+
+
+def restore_overrides(originals: Originals) -> None:
+    """Write the values of ALTER SYSTEM again. ALTER SYSTEM itself would take a list for one name."""
+    for name, value in originals.overrides.items():
+        append(Path(originals.data_dir, "postgresql.auto.conf"), name + " = " + literal(value.replace("\\", "\\\\")))
+
+
+def append(path: Path, line: str) -> None:
+    """Add a line to the end of a configuration file, unless the file has it."""
+    [file] = old_files.read([Place(str(path))]).values()
+    lines = (owned_files.read(path) or "").splitlines()
+    if line not in lines:
+        owned_files.write(path, "\n".join([*lines, line, ""]), mode=file.mode if file else 0o600)

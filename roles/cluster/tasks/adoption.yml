@@ -1,0 +1,56 @@
+---
+# Runs before the survey, if the cluster is to be adopted or was adopted. Changes nothing. Sets: __resilience_adoption, the plan.
+- name: adoption | Check that resilience_adopt names a cluster of this run
+  fraiseql.resilience.require:
+    that: not resilience_adopt or resilience_adopt | string in __resilience_clusters
+    message: "resilience_adopt is {{ resilience_adopt }}, but this run has no such cluster. Possible: {{ __resilience_clusters | join(', ') }}"
+    kind: input
+    next_step: set resilience_adopt to the name of the cluster
+  vars:
+    __resilience_clusters: "{{ ansible_play_hosts | map('extract', hostvars, 'resilience_cluster') | map('string') | unique }}"
+
+- name: adoption | Plan the adoption of the cluster
+  when: __resilience_adopt_asked or 'adopted' in __resilience_told
+  block:
+    - name: adoption | Read the host's PostgreSQL and pgBackRest
+      fraiseql.resilience.adoption_info:
+        member: "{{ __resilience_adoptee if inventory_hostname in __resilience_members else omit }}"
+        repository: "{{ omit if inventory_hostname in __resilience_members else __resilience_adopted_repository }}"
+        authority: "{{ lookup('ansible.builtin.file', resilience_tls_ca | default('', true), errors='ignore') | default('', true) }}"
+        certificate: "{{ lookup('ansible.builtin.file', resilience_tls_cert | default('', true), errors='ignore') | default('', true) }}"
+      register: __resilience_found
+      no_log: "{{ resilience_secure_logging | bool }}"
+      when: inventory_hostname in __resilience_adoptees
+
+    - name: adoption | Store in a variable how many standbys confirm the member's commits
+      ansible.builtin.set_fact:
+        __resilience_confirmations: "{{ __resilience_needed | int if inventory_hostname in __resilience_members else 0 }}"
+
+    - name: adoption | Store the plan of the adoption in a variable
+      ansible.builtin.set_fact:
+        __resilience_adoption: >-
+          {{ dict(__resilience_read | zip(__resilience_read | map('extract', hostvars, ['__resilience_found', 'host'])))
+             | fraiseql.resilience.adoption_plan(confirmations=dict(__resilience_read
+               | zip(__resilience_read | map('extract', hostvars, '__resilience_confirmations')))) }}
+      vars:
+        __resilience_read: "{{ __resilience_adoptees | select('in', ansible_play_hosts) }}"
+      no_log: "{{ resilience_secure_logging | bool }}"
+
+    - name: adoption | Check that the cluster can be adopted
+      fraiseql.resilience.require:
+        that: __resilience_obstacles | length == 0
+        message: "{{ resilience_cluster }} cannot be adopted: {{ __resilience_obstacles | join('. ') }}"
+        next_step: correct this, and run the same command again. docs/adoption.md explains each reason
+      vars:
+        __resilience_left_out: "{{ groups[resilience_cluster] | difference(ansible_play_hosts) }}"
+        __resilience_obstacles: >-
+          {{ (['this run lacks %s. An adoption needs all hosts of the cluster' | format(__resilience_left_out | sort | join(', '))]
+              if __resilience_left_out and (__resilience_adoption.adopts or __resilience_adoption.obstacles) else __resilience_adoption.obstacles)
+             + (['resilience_ha_engine is patroni, but an adopted cluster supports only the engine manual']
+                if resilience_ha_engine == 'patroni' and (__resilience_adoption.adopts or 'adopted' in __resilience_told) else []) }}
+      when: inventory_hostname == __resilience_speaker
+
+    - name: adoption | Show what the adoption keeps and changes
+      ansible.builtin.debug:
+        msg: "{{ __resilience_adoption.notes }}"
+      when: __resilience_adoption.adopts and inventory_hostname == __resilience_speaker

@@ -1,0 +1,26 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The variables of the tests' lab, and how its playbooks run."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import typing as t
+from pathlib import Path
+
+TOP = Path(__file__).parents[2]
+FOLDER = TOP / "build" / "acceptance"
+#: Name and addresses differ from those of every other lab.
+LAB = {
+    "lab_name": "acceptance", "lab_subnet": "198.19.192.0/20", "lab_directory": str(FOLDER / "lab"),
+    "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
+    "resilience_evidence_directory": str(FOLDER / "evidence"),
+}  # fmt: skip
+
+
+def play(playbook: str, inventory: str, lab: dict[str, t.Any]) -> None:
+    variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
+    command = ["ansible-playbook", "-i", inventory, *variables, f"fraiseql.resilience.{playbook}"]
+    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)
