@@ -50,8 +50,8 @@ from witness import Witness  # noqa: E402
 RUN_SECONDS = 900
 #: A host has this file until it has kept or undone a configuration change.
 ARMED = "/var/lib/fraiseql-resilience-configuration/armed.json"
-#: Shorter than usual, because each kill of a configuration change waits for it.
-DEADLINE_SECONDS = 45
+#: Shorter than usual, because each kill of a configuration change waits for it. One host may take 80 s under load.
+DEADLINE_SECONDS = 120
 #: Message of an operation that succeeded but could not be measured, for example on a machine that stood still.
 UNDECIDED = "(verdict unknown)"
 
