@@ -63,7 +63,9 @@
   rescue:
     - name: configure_host | Store in a variable why the configuration change is undone
       ansible.builtin.set_fact:
-        configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) }}"
+        configure_refused: >-
+          {{ inventory_hostname }}: {{ (ansible_failed_result.results | default([]) | select('failed') | first
+             | default(ansible_failed_result)).msg | default(ansible_failed_task.name) }}
 
     - name: configure_host | Restore the host's old configuration
       fraiseql.resilience.configuration:
