@@ -44,7 +44,7 @@
         name: fraiseql.resilience.cluster
         tasks_from: survey.yml
 
-    - name: Keep the original configuration of an adopted cluster
+    - name: Save the original configuration of an adopted cluster
       ansible.builtin.include_role:
         name: fraiseql.resilience.cluster
         tasks_from: adoption_begun.yml

@@ -76,7 +76,7 @@ def demand_manageable(host: Host, server: Server, wanted: Wanted) -> None:
     if manager.startswith("patroni"):
         raise RefusedError(f"Patroni runs {server}. The collection cannot adopt a cluster of Patroni yet")
     if manager != name:
-        raise RefusedError(f"systemd did not start {server}. Stop it, and start it with systemctl start {name}")
+        raise RefusedError(f"{name} did not start {server}. Stop the server, and run systemctl start {name}")
     for file in ("resilience.conf", "replication.conf", "adopted.conf"):
         if host.at(f"{wanted.config_dir}/conf.d/{file}").exists():
             raise RefusedError(f"the collection needs the name {wanted.config_dir}/conf.d/{file}. Rename your file")

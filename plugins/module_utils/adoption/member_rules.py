@@ -107,7 +107,10 @@ def obstacles(member: Member, wanted: Wanted) -> list[str]:
 
 def _of_places(member: Member, wanted: Wanted) -> t.Iterator[str]:
     if not PLAIN_PATH.fullmatch(member.used["data_directory"]):
-        yield "the path of the data directory has other characters than letters, digits and ._-/. Rename it"
+        yield (
+            "the path of the data directory may contain only letters, digits and '._-/'. Stop PostgreSQL, rename the"
+            " directory, and correct data_directory"
+        )
     elif member.used["data_directory"] != wanted.data_dir:
         yield f"set resilience_postgresql_data_directory to {member.used['data_directory']} in the inventory"
     for name, file in (("hba_file", "pg_hba.conf"), ("ident_file", "pg_ident.conf")):
@@ -151,7 +154,7 @@ def _of_archive(member: Member, wanted: Wanted) -> t.Iterator[str]:
     if member.configured("archive_mode") == "always":
         yield "archive_mode is always, but pgBackRest needs on. Set it to on, and restart PostgreSQL"
     command = archive_command(member)
-    if command and not PGBACKREST.fullmatch(command) and not wanted.archive_also:
+    if command and not PGBACKREST.fullmatch(command) and command != wanted.archive_also:
         yield (
             f"archive_command is {command!r}, and backups of another program may need it. Set postgresql_archive_also"
             " to this command in the inventory: then both programs get the WAL"
@@ -174,11 +177,14 @@ def _of_certificates(member: Member, _wanted: Wanted) -> t.Iterator[str]:
             " Set resilience_tls_ca to the authority that your clients trust, and use certificates of that authority"
         )
     elif member.used["ssl_cert_file"] != SNAKEOIL and member.lost_names:
-        yield f"the new certificate lacks names that clients may use: {', '.join(member.lost_names)}. Add them"
+        yield (
+            f"the new certificate lacks names that clients may use: {', '.join(member.lost_names)}. Issue"
+            " resilience_tls_cert again with these names"
+        )
     if member.asks_certificates and not member.same_authority:
         yield (
             f"clients log in with certificates of {member.used['ssl_ca_file']}, which resilience_tls_ca would replace."
-            " Use the same file for both"
+            " Set resilience_tls_ca to a copy of that file"
         )
 
 

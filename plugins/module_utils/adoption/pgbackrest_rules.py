@@ -13,6 +13,8 @@ from dataclasses import dataclass
 #: Options by section, as pgBackRest reads them from all of its files.
 Configuration = t.Mapping[str, t.Mapping[str, str]]
 DAY = 86400
+#: The role pgbackrest refuses shorter passphrases.
+SHORTEST_PASSPHRASE = 16
 BESIDE = "docs/adoption.md shows how to keep such a repository beside a new one"
 
 
@@ -75,6 +77,8 @@ def _differences(options: t.Mapping[str, str], wanted: Repository) -> t.Iterator
             f"the repository is {'' if encrypted else 'not '}encrypted. Set pgbackrest_repo1_encrypted to"
             f" {str(encrypted).lower()} in the inventory"
         )
+    elif encrypted and len(options.get("repo1-cipher-pass", "")) < SHORTEST_PASSPHRASE:
+        yield f"the repository's passphrase has fewer than {SHORTEST_PASSPHRASE} characters. {BESIDE}"
     elif encrypted and options.get("repo1-cipher-pass") != wanted.passphrase:
         yield "the repository has another passphrase. Set resilience_cipher_passphrase to its repo1-cipher-pass"
 

@@ -85,7 +85,7 @@ def _of_cluster(servers: t.Mapping[str, Facts]) -> t.Iterator[str]:
     elif not primaries:
         yield f"{', '.join(servers)}: each is a standby. Add their primary to the group of members"
     elif len(primaries) > 1:
-        yield f"{' and '.join(primaries)} accept writes. Keep only the one that your clients use in the inventory"
+        yield f"{' and '.join(primaries)} accept writes. In the inventory, keep only the primary of your clients"
 
 
 def _of_start(
@@ -94,7 +94,7 @@ def _of_start(
     """Obstacles that count only before the first change."""
     first = servers[primary]
     if managed := [name for name in servers if hosts[name]["standing"] == "ours"]:
-        yield f"the collection already manages {', '.join(managed)}. Add other members as hosts without data"
+        yield f"the collection already manages {', '.join(managed)}. A member that joins it must have no data"
     for name, server in servers.items():
         if name == primary or server["streams"]:
             continue
@@ -167,6 +167,8 @@ def _notes(hosts: t.Mapping[str, Facts], servers: t.Mapping[str, Facts], primary
             yield f"{name}: ALTER SYSTEM RESET removes these overrides: {', '.join(server['overriding'])}"
         if server["blocking"]:
             yield f"{name} must restart before other hosts can use it: {', '.join(server['blocking'])}"
+    if "max_slot_wal_keep_size" not in servers[primary]["kept"]:
+        yield "postgresql_max_slot_wal_keep_size_mb limits the WAL that a slot retains from now on"
     if not servers[primary]["archives"]:
         yield f"archive_mode is off, so backups begin only after a restart of {primary}"
     if not servers[primary]["checksums"]:

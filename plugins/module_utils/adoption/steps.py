@@ -118,7 +118,8 @@ class Adoption:
         if not (kept and kept.config_dir) and self.host.at(DESCRIPTORS[0]).exists():
             raise RefusedError(
                 "the collection created this member, so it has no earlier configuration",
-                next_step="if the others were adopted, stop PostgreSQL here, and remove this host from the inventory",
+                next_step="to undo the adoption of the other members, stop PostgreSQL on this host, and remove the"
+                " host from the inventory",
             )
         if kept and (missing := sorted(set(kept.members) - set(members))):
             raise RefusedError(

@@ -1,6 +1,6 @@
 ---
 # Runs after the survey. From here on, the playbook site continues the adoption, also without resilience_adopt.
-- name: adoption_begun | Keep the host's original files and settings
+- name: adoption_begun | Save a copy of the host's original files and settings
   fraiseql.resilience.adoption:
     state: begun
     cluster: "{{ resilience_cluster }}"
@@ -11,7 +11,7 @@
   when: __resilience_adoption.adopts and inventory_hostname in __resilience_adoptees and __resilience_found.host.standing != 'ours'
 
 # The members may all be lost when a new one needs this.
-- name: adoption_begun | Keep the operator's settings and rules for new members
+- name: adoption_begun | Save the operator's settings and rules for new members
   fraiseql.resilience.files:
     files:
       - {dest: /etc/fraiseql-resilience, directory: true, mode: "0755"}

@@ -5,7 +5,7 @@
   vars:
     __postgresql_servers: "{{ __resilience_adoption.members | map('extract', hostvars, ['__resilience_found', 'host', 'server']) }}"
   block:
-    - name: adopted_restarts | Reset values of ALTER SYSTEM that a restart would keep
+    - name: adopted_restarts | Reset values of ALTER SYSTEM that override conf.d/resilience.conf
       fraiseql.resilience.adoption:
         state: restartable
         cluster: "{{ resilience_cluster }}"

@@ -22,7 +22,7 @@
     - name: handover | Write the password file that the standby uses for replication
       ansible.builtin.import_tasks: passfile.yml
 
-    - name: handover | Log in to the primary as the standby will
+    - name: handover | Test the replication login to the primary
       fraiseql.resilience.login_info:
         passfiles: ["{{ __replication_passfile }}"]
         ca: "{{ __resilience_tls }}/ca.crt"

@@ -35,7 +35,7 @@ def member(file: str = f"{CONFIG}/postgresql.conf", **settings: str) -> Member:
 
 REFUSED: dict[str, Member] = {
     "resilience_postgresql_data_directory to /opt/pg": member(data_directory="/opt/pg"),
-    "other characters": member(data_directory="/x/{{ 1 }}"),
+    "only letters": member(data_directory="/x/{{ 1 }}"),
     "hba_file is /opt/hba": member(hba_file="/opt/hba"),
     "fsync is off": member(fsync="off"),
     "full_page_writes is off": member(full_page_writes="off"),
@@ -77,6 +77,7 @@ def test_usual_servers_are_adopted(server: Member) -> None:
 def test_another_archive_is_accepted_if_it_keeps_its_wal() -> None:
     command = "wal-g wal-push %p"
     assert rules.obstacles(member(archive_command=command), replace(WANTED, archive_also=command)) == []
+    assert rules.obstacles(member(archive_command=command), replace(WANTED, archive_also="another %p")) != []
 
 
 @pytest.mark.parametrize(

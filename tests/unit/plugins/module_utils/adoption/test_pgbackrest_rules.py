@@ -15,9 +15,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.pgbac
     parse,
 )
 
-WANTED = Repository("/srv/backups", "postgres", "a=b", True, 30)
+WANTED = Repository("/srv/backups", "postgres", "sixteen=characters", True, 30)
 OWN = (
-    "[global]\nrepo1-path=/srv/backups/\nrepo1-cipher-type=aes-256-cbc\nrepo1-cipher-pass=a=b\n[orders]\npg1-path=/x\n"
+    "[global]\nrepo1-path=/srv/backups/\nrepo1-cipher-type=aes-256-cbc\nrepo1-cipher-pass=sixteen=characters\n"
+    "[orders]\npg1-path=/x\n"
 )
 
 
@@ -30,7 +31,8 @@ OWN = (
         (OWN + "repo1-type=s3\n", "not a directory of this host"),
         (OWN + "repo-path=/mnt/old\n", "the repository is in /mnt/old"),
         (OWN + "repo1-cipher-type=none\n", "pgbackrest_repo1_encrypted to false"),
-        (OWN + "repo1-cipher-pass=secret\n", "another passphrase"),
+        (OWN + "repo1-cipher-pass=secret-of-the-operator\n", "another passphrase"),
+        (OWN + "repo1-cipher-pass=secret\n", "fewer than 16"),
     ],
 )
 def test_a_repository_that_the_inventory_does_not_describe_is_refused(text: str, words: str) -> None:
