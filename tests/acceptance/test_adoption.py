@@ -22,6 +22,7 @@ import pytest
 from hand_made import CLUSTERS, PRIMARY, RULES, Cluster
 from lab_hosts import TOP, Lab, eventually
 from labs import FOLDER, LAB, play
+from rounds import Bench
 from witness import Witness
 
 OWN_LAB = {
@@ -160,11 +161,17 @@ def test_backups_begin_after_a_restart_if_archive_mode_was_off(site: Site, recor
     assert not site.lab.on(PRIMARY).file("/var/lib/fraiseql-resilience-adoption/unfinished").exists
 
 
-def test_the_operators_rules_and_slots_stay(site: Site) -> None:
+def test_the_operators_rules_and_slots_stay_and_a_replaced_host_gets_them(site: Site) -> None:
+    if site.cluster.name != "main":
+        bench = Bench(site.lab, FOLDER)
+        bench.lose_host("pg-b1")
+        play("lab_up", "localhost,", OWN_LAB)
+        site.succeed("rejoin")
     for host in site.lab.members:
         assert site.cluster.shell(site.lab, host, "cat $CONFIG/pg_hba.conf").endswith(RULES.strip())
         assert site.lab.client("SELECT 1", **site.cluster.client(host)).rows == [["1"]]
         assert "pg_hba.conf rejects" in site.lab.client("SELECT 1", **site.cluster.client(host, "intern")).error
+        # A standby from before the primary's ALTER SYSTEM has other values.
         assert site.cluster.sql(site.lab, host, TUNING) == site.ask(TUNING)[PRIMARY] or host in site.cluster.standbys
         assert "old_" not in site.cluster.sql(site.lab, host, "SHOW synchronous_standby_names")
     old = "SELECT slot_name FROM pg_replication_slots WHERE slot_name LIKE 'old%' AND restart_lsn IS NULL ORDER BY 1"
