@@ -40,6 +40,10 @@ NOT_IN_LAB = {
     "restore_copy": "leaves a server that runs for hours: tests/acceptance/test_everyday.py",
     "acknowledge": "needs an alert: tests/unit/roles/monitoring/test_escalation.py",
     "incident": "needs receivers of alerts: tests/unit/roles/monitoring/test_escalation.py",
+    "continuity": "needs a continuity plan: tests/unit/plugins/action/test_continuity.py",
+    "exercise": "needs a continuity plan: tests/unit/plugins/action/test_continuity.py",
+    "runbooks.application_crashed": "needs the application: drill application_crashed",
+    "runbooks.dependency_lost": "needs the application: drill dependency_lost",
     "drill_summary": "needs a series of drills: make drill",
 }
 
@@ -118,7 +122,8 @@ def for_lab(command: Printed, inventory: str) -> str | None:
         inventory if word.endswith("inventory.yml") else re.sub(r"\borders\b|\$CLUSTER\b", "lab", word)
         for word in command.words
     ]
-    if command.playbook in NOT_IN_LAB or any("<" in word or "$" in word or word.startswith("@") for word in words):
+    excluded = ".".join(command.playbook.split(".")[:2]) in NOT_IN_LAB
+    if excluded or any("<" in word or "$" in word or word.startswith("@") for word in words):
         return None
     return shlex.join(words)
 
