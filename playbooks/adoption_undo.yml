@@ -71,3 +71,6 @@
       when: not ansible_check_mode
       # The observer records which approvals are spent.
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+
+    - name: Copy the evidence to the repository host
+      ansible.builtin.import_tasks: tasks/evidence_copies.yml

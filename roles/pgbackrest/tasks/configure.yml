@@ -31,8 +31,8 @@
   notify: Reload the pgBackRest server
   when: not (__pgbackrest_is_repository | bool and __pgbackrest_switch | bool)
 
-# The host has kept their originals.
-- name: configure | Remove the operator's files that pgBackRest would prefer to /etc/pgbackrest.conf
+# With these files, pgBackRest would ignore or extend /etc/pgbackrest.conf. The adoption has saved them.
+- name: configure | Remove the operator's files that pgBackRest would prefer
   fraiseql.resilience.owned_files:
     files:
       - {dest: "{{ item }}", state: absent}

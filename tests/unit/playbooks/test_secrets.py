@@ -42,8 +42,8 @@ def example(kind: str, holds: str) -> str:
 def written(folder: Path) -> list[dict[str, t.Any]]:
     """Return the tasks of the roles that write passwords on a host, for files in this folder."""
     tasks = []
-    for role in ("replication", "gateway"):
-        text = (TOP / f"roles/{role}/tasks/configure.yml").read_text(encoding="utf-8")
+    for role, name in (("replication", "passfile"), ("gateway", "configure")):
+        text = (TOP / f"roles/{role}/tasks/{name}.yml").read_text(encoding="utf-8")
         text = text.replace("/etc/fraiseql-resilience/", f"{folder}/")
         text = text.replace(": postgres\n", f": {getpass.getuser()}\n")
         tasks += [task for task in yaml.safe_load(text) if "pgpass" in str(task.get("fraiseql.resilience.files"))][:1]

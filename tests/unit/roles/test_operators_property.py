@@ -31,6 +31,8 @@ ALLOWED = {
     "health/main.yml: Stop the health agent whose socket changes": "the collection's own unit",
     "patroni/run.yml: run | Stop systemd from starting PostgreSQL": "the unit of the surveyed cluster",
     "patroni/run.yml: run | Remove replication settings that Patroni replaces": "a file of role replication",
+    "pgbackrest/configure.yml: configure | Remove the operator's files that pgBackRest would prefer":
+        "only in an adoption, which has saved them; test_adoption.py",
     "pgbackrest/configure_expiry.yml: configure_expiry | Remove the timer that deletes old backups of earlier keys":
         "own unit",
     "pgbackrest/configure_expiry.yml: configure_expiry | Stop the timer that deletes old backups of earlier keys":

@@ -34,7 +34,7 @@ LEFT = {"/etc/pgbouncer/listen.ini"}
 def written(part: t.Any) -> t.Iterator[str]:
     """Return the files that tasks write."""
     if isinstance(part, dict):
-        if "dest" in part and not part.get("directory"):
+        if "dest" in part and not part.get("directory") and part.get("state") != "absent":
             yield part["dest"]
         part = list(part.values())
     if isinstance(part, list):
