@@ -80,7 +80,7 @@ class ActionModule(ActionBase):
         # Never show the result, even if the task does not set no_log.
         return {
             "changed": False,
-            "keys": {name: one.passphrase for name, one in found.items()},
+            "passphrases": {name: one.passphrase for name, one in found.items()},
             "_ansible_no_log": True,
         }
 

@@ -79,7 +79,7 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-keys:
+passphrases:
   description: The passphrases, by key id.
   returned: O(state=fetched); never logged
   type: dict

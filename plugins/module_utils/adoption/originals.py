@@ -87,7 +87,7 @@ def restore_overrides(originals: Originals) -> None:
 
 def append(path: Path, line: str) -> None:
     """Add a line to the end of a configuration file, unless the file has it."""
-    [file] = old_files.read([Place(str(path))]).values()
+    file = old_files.read([Place(str(path))])[str(path)]
     lines = (owned_files.read(path) or "").splitlines()
     if line not in lines:
         owned_files.write(path, "\n".join([*lines, line, ""]), mode=file.mode if file else 0o600)

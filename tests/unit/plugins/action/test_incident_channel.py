@@ -32,8 +32,8 @@ def test_an_incident_has_one_channel_with_the_runbook_and_the_all_clear(tmp_path
     site.run("--check", **OPENED)
     assert server.channels == {}
     said = site.run("-vvv", **OPENED)
-    [name] = server.channels
-    messages = server.channels[name]
+    assert len(server.channels) == 1
+    name, messages = min(server.channels.items())
     link = f"{server.url}/{TEAM}/channels/{name}"
     assert f"The message is in the incident's channel: {link}" in said and TOKEN not in said
     assert all(link in site.journal(host) for host in (*KEEPERS, "evidence/incidents"))

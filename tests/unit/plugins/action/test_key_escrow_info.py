@@ -44,7 +44,7 @@ def fetch(control: t.Any, escrow: t.Any, *names: str, state: str = "fetched", **
 
 def test_a_key_is_returned_but_never_shown(control: t.Any, escrow: list[str]) -> None:
     answer, found = fetch(control, escrow, ID)
-    assert answer.rc == 0 and found["keys"] == {ID: SECRET}
+    assert answer.rc == 0 and found["passphrases"] == {ID: SECRET}
     assert SECRET not in answer.stdout
 
 
