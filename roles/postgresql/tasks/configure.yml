@@ -192,7 +192,7 @@
       resilience {{ user }} resilience_health
       resilience {{ user }} resilience_reader
       {% endfor %}
-      {% for line in __postgresql_adopted.ident | default([]) %}
+      {% for line in (__postgresql_adopted | default({})).ident | default([]) %}
       {{ line }}
       {% endfor %}
   notify: Reload PostgreSQL

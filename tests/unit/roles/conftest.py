@@ -125,7 +125,8 @@ class Site:
             if (ROLES / role / part).exists() and not (copy / part).exists():
                 (copy / part).symlink_to(ROLES / role / part)
         (copy / "meta" / "main.yml").write_text(yaml.safe_dump({"dependencies": ["fraiseql.resilience.cluster"]}))
-        files = [file for path in sorted((ROLES / role / "tasks").glob("configure*.yml")) for file in written_in(path)]
+        paths = [path for name in ("configure*.yml", "passfile.yml") for path in (ROLES / role / "tasks").glob(name)]
+        files = [file for path in sorted(paths) for file in written_in(path)]
         task = {
             "keep": {"text": "{{ files | to_json }}\n", "path": f"{self.folder}/{role}/{{{{ inventory_hostname }}}}"},
             "vars": {"files": files},

@@ -115,7 +115,9 @@ def postmaster(cluster: real.Cluster, data: str = "data") -> int:
 @contextlib.contextmanager
 def stopped(pids: t.Sequence[int]) -> t.Iterator[None]:
     for pid in pids:
-        os.kill(pid, signal.SIGSTOP)
+        # A backend of a short login may have ended since it was listed.
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGSTOP)
     try:
         yield
     finally:
