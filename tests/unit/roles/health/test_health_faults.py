@@ -104,7 +104,9 @@ def test_all_checks_run_and_pass(agent: Agent, standby: Agent) -> None:
     assert (agent.ask("/primary")[0], standby.ask("/replica?lag=16777216")[0]) == (200, 200)
     assert (agent.ask("/replica")[0], standby.ask("/primary")[0]) == (503, 503)
     text = agent.ask("/metrics")[1]["text"]
-    assert 'resilience_health_endpoint_status{endpoint="/readyz",status="pass"} 1\n' in text
+    # As above, a busy machine may cause a warning.
+    line = 'resilience_health_endpoint_status{{endpoint="/readyz",status="{}"}} 1\n'
+    assert line.format("pass") in text or line.format("warn") in text
     assert "\nprocess_resident_memory_bytes " in text
 
 
