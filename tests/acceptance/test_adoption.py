@@ -33,7 +33,7 @@ SECONDS = 1800
 #: A commit that waits longer has failed.
 PATIENCE = 10.0
 FILES = "find /etc /usr/local -xdev -type f -print0 | sort -z | xargs -0 sha256sum; systemctl list-unit-files"
-OWN_FILES = "cat $CONFIG/*.conf $CONFIG/conf.d/* /etc/pgbackrest.conf /etc/pgbackrest/* 2>/dev/null || true"
+OWN_FILES = "shopt -s nullglob; cat $CONFIG/*.conf $CONFIG/conf.d/* /etc/pgbackrest{,/*}.conf"
 #: Lines of postgresql.auto.conf may change their order.
 SETTINGS = """
 SELECT name, setting FROM pg_file_settings WHERE sourcefile LIKE '%auto.conf' ORDER BY 1;

@@ -3,7 +3,7 @@
 # It has port, kept (the operator's values of managed settings) and hba; on a new member also settings and ident.
 - name: adopted | Read what a new member inherits from an adopted cluster
   fraiseql.resilience.shell_info:
-    cmd: cat /etc/fraiseql-resilience/inheritance.json 2>/dev/null || true
+    cmd: test ! -e /etc/fraiseql-resilience/inheritance.json || cat /etc/fraiseql-resilience/inheritance.json
   delegate_to: "{{ item }}"
   loop: "{{ __postgresql_keepers }}"
   loop_control:
