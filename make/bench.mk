@@ -8,13 +8,13 @@ BUSY ?=
 # ONLY=verify_standard_5gb takes six minutes and 25 GB of disk.
 # ONLY=forecast takes ten minutes with ROUNDS=3, and 25 GB of disk; FORECAST_LEARNED and FORECAST_UNSEEN choose other sizes.
 # ONLY=fleet_status starts 200 PostgreSQL servers, and takes 4 GB of disk.
-# ONLY=advice and ONLY=bad_changes count what `make acceptance ONLY=advice` and `make acceptance ONLY=bad_change` have recorded.
+# ONLY=advice, ONLY=bad_changes and ONLY=adoption count what `make acceptance` has recorded.
 # ONLY=continuity needs the evidence of `make drill`; RESILIENCE_EVIDENCE names another directory than evidence.
 # ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
 # Measurements that need no lab.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption
 
 .PHONY: bench
 
