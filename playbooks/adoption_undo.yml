@@ -64,7 +64,8 @@
         report:
           checks:
             - name: originals_restored
-              verdict: passed
+              # Each of these hosts has compared its files with the originals.
+              verdict: "{{ 'passed' if restored else 'unknown' }}"
               reason: "Restored: {{ restored | sort | join(', ') | default('nothing, because no host was adopted', true) }}"
           not_tested:
             - Whether the earlier backup jobs work again

@@ -22,6 +22,8 @@
     served_by: "{{ candidate if 'HOME_MEMBER' in book.parameters else primary }}"
     damaged_since: "{{ (seen.resilience_repository_before | default('2000-01-01 00:00:00', true))[:19] | to_datetime }}"
     application: "{{ groups['resilience_applications_' ~ resilience_cluster] | default([primary], true) | last }}"
+    version: "{{ seen.cluster.members | default([]) | map(attribute='version') | select | first | default('') }}"
+    instance: "{{ hostvars[primary].resilience_postgresql_cluster_name | default('main') }}"
     # The people on call know this from the alert and from their first look.
     known:
       PRIMARY: "{{ served_by }}"
@@ -38,8 +40,10 @@
       STANDBY: "{{ candidate }}"
       REGION: "{{ lost_region }}"
       REASON: "{{ seen.resilience_accept_loss | default('') }}"
-      VERSION: "{{ seen.cluster.members | default([]) | map(attribute='version') | select | first | default('') }}"
-      INSTANCE: "{{ hostvars[primary].resilience_postgresql_cluster_name | default('main') }}"
+      VERSION: "{{ version }}"
+      INSTANCE: "{{ instance }}"
+      DATA: >-
+        {{ hostvars[primary].resilience_postgresql_data_directory | default('/var/lib/postgresql/%s/%s' | format(version, instance)) }}
       # The observer's probe uses this gateway.
       GATEWAY: "{{ groups['resilience_gateways_' ~ resilience_cluster] | sort | first }}"
       APPLICATION: "{{ application }}"

@@ -4,7 +4,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.replication
     tasks_from: handover_ended.yml
-  when: inventory_hostname == __resilience_adoption.primary
+  when: inventory_hostname == __resilience_adoption.primary and resilience_ha_engine | default('manual') == 'manual'
 
 - name: adoption_ended | Free the WAL of the slots that the standbys used before
   fraiseql.resilience.adoption:
@@ -27,7 +27,7 @@
     msg:
       - >-
         {{ resilience_cluster }} has NO BACKUPS yet, because archive_mode is off until {{ inventory_hostname }} restarts. Next: restart the
-        members, and complete the adoption. Clients cannot write for some seconds:
+        members, and complete the adoption. Clients cannot write for about {{ __resilience_adoption.restart_seconds }} s:
       - >-
         {{ lookup('fraiseql.resilience.next_command', 'site',
                   given={'postgresql_restart_allowed': true, 'postgresql_restart_primary_allowed': true}) }}

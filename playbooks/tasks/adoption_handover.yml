@@ -1,5 +1,11 @@
 ---
 # Included on all hosts of a cluster that is being adopted, when PostgreSQL and pgBackRest are configured.
+- name: adoption_handover | Let the collection's files decide instead of Patroni's settings
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.patroni
+    tasks_from: handover.yml
+  when: inventory_hostname in __resilience_adoption.members and resilience_ha_engine | default('manual') == 'patroni'
+
 - name: adoption_handover | Restart members whose settings prevent replication or backups
   ansible.builtin.include_role:
     name: fraiseql.resilience.postgresql
@@ -10,7 +16,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.replication
     tasks_from: handover.yml
-  when: inventory_hostname in __resilience_adoption.members
+  when: inventory_hostname in __resilience_adoption.members and resilience_ha_engine | default('manual') == 'manual'
 
 - name: adoption_handover | Create the stanza in each repository
   ansible.builtin.include_role:

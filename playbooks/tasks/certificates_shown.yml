@@ -18,7 +18,7 @@
          + ([{'port': etcd_client_port | default(2379), 'protocol': 'tls'}]
             if patroni and resilience_etcd_group | default('etcd') in group_names else []) }}
   vars:
-    patroni: "{{ resilience_ha_engine | default('manual') == 'patroni' }}"
+    patroni: "{{ resilience_ha_engine | default('manual') == 'patroni' and not resilience_patroni_config | default('') }}"
     member: "{{ 'resilience_members_' ~ resilience_cluster in group_names }}"
   register: shown
   until: shown.verdict | default('unknown') == 'passed'

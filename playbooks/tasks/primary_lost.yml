@@ -20,7 +20,8 @@
     cmd: |
       set -euo pipefail
       # The user postgres could write the number of another process into this file, so root must not end it.
-      runuser --user=postgres -- kill -KILL "$(head -n 1 /var/lib/postgresql/*/*/postmaster.pid)"
+      data=$(python3 -c 'import json; print(json.load(open("/etc/fraiseql-resilience/member.json"))["data_dir"])')
+      runuser --user=postgres -- kill -KILL "$(head -n 1 "$data/postmaster.pid")"
   delegate_to: "{{ cluster.primary }}"
   changed_when: true
   when: fault == 'postmaster_killed'

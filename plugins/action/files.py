@@ -16,6 +16,7 @@ from pathlib import Path
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
+from ansible.utils.display import Display
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
@@ -23,6 +24,8 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
+#: With no_log, Ansible shows neither the diff nor the path.
+HIDDEN = "{host}: {dest} changes. The diff is hidden, because it may contain secrets"
 #: Each entry has exactly one of these options. All but ``directory`` name the source of a file.
 KINDS = ("template", "copy", "program", "content", "directory")
 ENTRY: dict[str, t.Any] = {
@@ -151,6 +154,9 @@ class ActionModule(ActionBase):
         if done.get("failed"):
             return done
         changed = [one.dest for one in new] + done["changed_files"]
+        if self._task.diff and self._task.no_log:
+            for dest in changed:
+                Display().display(HIDDEN.format(host=(task_vars or {}).get("inventory_hostname"), dest=dest))
         revised = [one.dest for one in differ if one.dest in changed and is_revised(one, told)]
         earlier = (task_vars or {}).get("ansible_facts", {}).get("resilience_revised", [])
         facts = {"resilience_differs": True, "resilience_revised": sorted({*earlier, *revised})}

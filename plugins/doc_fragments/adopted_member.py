@@ -54,4 +54,10 @@ options:
         description: The operator's command that also gets each WAL segment.
         type: str
         default: ""
+      patroni:
+        description: >-
+          The member's C(name) and C(address), the C(engine), and for Patroni its C(unit), its file C(config), and the
+          C(port) of its REST API.
+        type: dict
+        required: true
 """

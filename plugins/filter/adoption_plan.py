@@ -66,6 +66,9 @@ _value:
     inheritance:
       description: The operator's settings and rules that a new member gets. It may contain secrets.
       type: dict
+    restart_seconds:
+      description: An estimate of how long clients cannot write while the primary restarts.
+      type: int
 """
 
 import dataclasses

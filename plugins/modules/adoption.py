@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Module adoption: adoption/steps.py has the steps."""
+"""Module adoption: adoption/steps.py and adoption/undo.py have the steps."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ options:
     description:
       - V(begun) keeps the original files and settings. Then it lets the roles change O(places).
       - V(key_shared) lets the running server of an adopted member read O(key). It does nothing on other hosts.
+      - V(yielded) waits until Patroni does not override the collection's settings. It needs O(member).
       - V(restartable) resets the values of C(ALTER SYSTEM) that override C(conf.d/resilience.conf), and reloads.
       - V(handed_over) also resets those that override C(conf.d/replication.conf). Both states need O(member).
       - V(released) frees the WAL of the slots that the standbys used before. The slots stay.
@@ -34,10 +35,13 @@ options:
       - V(undoable) fails if the originals do not fit the cluster any more. It changes nothing.
       - V(restored) stops the collection's services on the host, and restores the originals.
       - V(streaming) waits until a restored standby streams with its earlier settings. It changes nothing.
-      - V(forgotten) drops the collection's slots, and removes the originals. The roles then refuse the host again.
+      - V(forgotten) compares the files with the originals, drops the collection's slots, and removes the originals. The
+        roles then refuse the host again.
     type: str
     required: true
-    choices: [begun, key_shared, restartable, handed_over, released, complete, undoable, restored, streaming, forgotten]
+    choices:
+      [begun, key_shared, yielded, restartable, handed_over, released, complete, undoable, restored, streaming,
+       forgotten]
   cluster:
     description: Name of the cluster.
     type: str
@@ -86,6 +90,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption import options
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import OF_REPLICATION, Wanted
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.steps import Adoption, Before
+from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.undo import Undo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
@@ -93,6 +98,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 STATES = [
     "begun",
     "key_shared",
+    "yielded",
     "restartable",
     "handed_over",
     "released",
@@ -107,19 +113,21 @@ STATES = [
 def act(given: t.Mapping[str, t.Any], adoption: Adoption) -> bool:
     """Do one step. Returns whether the host changed."""
     member = Wanted(**given["member"]) if given["member"] else None
+    undo = Undo(adoption.host, adoption.run, adoption.check_mode)
     steps: dict[str, t.Callable[[], bool | None]] = {
         "begun": lambda: adoption.begin(
             given["cluster"], given["places"], member, Before(given["members"], given["slots"])
         ),
         "key_shared": lambda: adoption.share_key(given["key"]),
+        "yielded": lambda: adoption.await_patroni(Wanted(**given["member"])),
         "restartable": lambda: adoption.reset(Wanted(**given["member"]), spared=OF_REPLICATION),
         "handed_over": lambda: adoption.reset(Wanted(**given["member"])),
         "released": adoption.release_slots,
         "complete": adoption.complete,
-        "undoable": lambda: adoption.demand_undoable(given["members"]),
-        "restored": adoption.restore,
-        "streaming": adoption.await_standby,
-        "forgotten": lambda: adoption.forget(given["cluster"]),
+        "undoable": lambda: undo.demand_undoable(given["members"]),
+        "restored": undo.restore,
+        "streaming": undo.await_standby,
+        "forgotten": lambda: undo.forget(given["cluster"]),
     }
     return bool(steps[given["state"]]())
 
@@ -138,6 +146,7 @@ def main() -> None:
         },
         required_if=[
             ("state", "key_shared", ("key",)),
+            ("state", "yielded", ("member",)),
             ("state", "restartable", ("member",)),
             ("state", "handed_over", ("member",)),
         ],

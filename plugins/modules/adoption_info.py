@@ -68,6 +68,7 @@ EXAMPLES = r"""
       stanza: orders
       roles: [resilience_probe, resilience_monitor, resilience_replicator]
       database: resilience
+      patroni: {name: pg-a1, address: pg-a1, engine: manual, unit: patroni.service, config: "", port: 8009}
   no_log: true
 """
 
@@ -100,6 +101,10 @@ host:
       description: Whether the operator's configuration of pgBackRest has the stanza.
       returned: always
       type: bool
+    pgbackrest:
+      description: Version of pgBackRest; empty if it is not installed, or if the adoption has begun.
+      returned: always
+      type: str
     server:
       description: Role and position of the server, the settings that stay or change, and the operator's rules.
       returned: if PostgreSQL answers

@@ -117,11 +117,12 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         more = [f"--candidate={given['candidate']}"]
         said = armed.arm(armed.SWITCHOVER, given["token"], given["deadline"], member["os_user"], more, run=run)
         return {"changed": True, "events": said["events"]}
+    scope, config = member["patroni"].get("scope", member["cluster"]), member["patroni"].get("config", patroni.CONFIG)
     if state == "forgotten":
-        patroni.forget(member["cluster"], given["timeout"], run=run)
+        patroni.forget(scope, given["timeout"], run=run, config=config)
         return {"changed": True}
     if state == "paused":
-        patroni.pause(member["cluster"], given["timeout"], run=run)
+        patroni.pause(scope, given["timeout"], run=run, config=config)
         return {"changed": True}
     if state == "reinitialized":
         api.change("reinitialize", "POST", {"force": True}, given["timeout"])

@@ -51,7 +51,7 @@ class Login(SshBackend):
     """A login over SSH that becomes root. It passes the password on standard input."""
 
     #: By Ansible's name of the become method: the command that becomes root.
-    BECOME: t.Final = {"": "%s", "sudo": "sudo -S -p '' /bin/bash -c %s", "su": "su root -c %s"}
+    BECOME: t.Final = {"": "%s", "sudo": "sudo -S -p '' /bin/bash -c %s", "su": "su --login root -c %s"}
 
     def __init__(self, address: str, method: str, password: str, **options: str) -> None:
         super().__init__(address, **options)

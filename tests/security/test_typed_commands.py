@@ -61,7 +61,7 @@ def folder() -> t.Iterator[Path]:
 @pytest.mark.attack
 @pytest.mark.parametrize("script", replacing())
 def test_a_new_data_directory_leads_root_to_no_other_directory(folder: Path, script: str) -> None:
-    script = SUDO + script.strip().removesuffix("&&").replace("$INSTANCE", "main")
+    script = SUDO + script.strip().removesuffix("&&").replace("$DATA", "main")
     subprocess.run(["bash", "-c", script], cwd=folder, check=False, capture_output=True)
     assert (folder / "main").is_symlink(), "the attack did not run"
     status = (folder.parent / "of-root").stat()

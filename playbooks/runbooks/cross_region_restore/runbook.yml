@@ -58,6 +58,7 @@ parameters:
   GATEWAY: The gateway that clients use, by its name in the inventory.
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
+  DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
   TIMELINE: The timeline that began with the restore. Step 15 sets it.
 steps:
   - id: look
@@ -141,11 +142,11 @@ steps:
         run: sudo -u postgres sh -c "rm \$(sed --quiet 's/^repo1-path=//p' /etc/pgbackrest.conf)/received.tar"
       - host: $PRIMARY
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --type=default \
             --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
       - host: $PRIMARY
@@ -158,7 +159,7 @@ steps:
       - host: $PRIMARY
         run: |
           # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' /var/lib/postgresql/$VERSION/$INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
           sudo -u postgres psql --command 'SELECT pg_reload_conf()'
       - host: $PRIMARY
         run: >-
@@ -228,11 +229,11 @@ steps:
           sudo sed --in-place 's/^repo[0-9]*1-/# lost: &/' /etc/pgbackrest.conf
       - host: $PRIMARY
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 --type=default \
             --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
       - host: $PRIMARY
@@ -245,7 +246,7 @@ steps:
       - host: $PRIMARY
         run: |
           # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' /var/lib/postgresql/$VERSION/$INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
           sudo -u postgres psql --command 'SELECT pg_reload_conf()'
       - host: $PRIMARY
         run: >-
@@ -288,11 +289,11 @@ steps:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
       - host: $OTHERS
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --delta --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
       - host: $OTHERS
         run: |
           sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
@@ -337,7 +338,7 @@ steps:
       - host: $PRIMARY
         run: |
           # Copy the WAL of this timeline from repository 2.
-          TIMELINE=$(sudo ls /var/lib/postgresql/$VERSION/$INSTANCE/pg_wal | grep history | tail -n 1 | cut --characters 1-8)
+          TIMELINE=$(sudo ls $DATA/pg_wal | grep history | tail -n 1 | cut --characters 1-8)
           sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 repo-ls --recurse archive/$STANZA |
             grep --only-matching --extended-regexp "${TIMELINE:?}([0-9A-F]{16}-|\\.history)" | tr --delete - | xargs -I {} sudo -u postgres sh -c "
               pgbackrest --stanza=$STANZA --repo=2 archive-get {} /var/lib/postgresql/{} &&
@@ -356,17 +357,17 @@ steps:
     task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $OTHERS, run: "sudo test -e /var/lib/postgresql/$VERSION/$INSTANCE/standby.signal || ! pgrep --list-full --exact postgres"}
+      - {host: $OTHERS, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
       - {host: $OTHERS, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
       - host: $OTHERS
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
       - host: $OTHERS
         run: |
           sudo rm --force /var/lib/fraiseql-resilience/fenced

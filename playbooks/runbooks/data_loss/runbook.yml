@@ -50,6 +50,7 @@ parameters:
   OTHERS: "All other members, separated by commas, such as pg-a2,pg-b1."
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
+  DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
 steps:
   - id: look
     type: check
@@ -198,11 +199,11 @@ steps:
       - {host: members, run: "! pgrep --list-full --exact postgres"}
       - host: $PRIMARY
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --type=$TYPE "--target=$TARGET" --target-exclusive --target-action=promote \
             --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
       - host: $PRIMARY
@@ -215,7 +216,7 @@ steps:
       - host: $PRIMARY
         run: |
           # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' /var/lib/postgresql/$VERSION/$INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
           sudo -u postgres psql --command 'SELECT pg_reload_conf()'
       - host: $PRIMARY
         run: >-
@@ -257,11 +258,11 @@ steps:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
       - host: $OTHERS
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --delta --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
       - host: $OTHERS
         run: |
           sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
@@ -285,7 +286,7 @@ steps:
     irreversible: The old data are deleted. The repositories keep the old timeline until it expires.
     task: {playbook: restore_commit, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
-      - {host: members, run: sudo rm --recursive --force /var/lib/postgresql/$VERSION/$INSTANCE.kept-*}
+      - {host: members, run: sudo rm --recursive --force $DATA.kept-*}
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
     type: check

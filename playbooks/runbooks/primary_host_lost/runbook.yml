@@ -56,6 +56,7 @@ parameters:
   CANDIDATE: The standby to promote. Step 2 shows which one; set it after that.
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
+  DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
   SEGMENT: The WAL segment of pg_receivewal that has the last complete record. Step 5 sets it.
   LAST: The position of the last record in that segment. Step 5 sets it.
 steps:
@@ -150,7 +151,7 @@ steps:
             [ -z "$LAST" ] || break
           done
           # Use this WAL if the standby does not have that record.
-          sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump --start=${LAST:?} --limit=1 /var/lib/postgresql/$VERSION/$INSTANCE/pg_wal/$SEGMENT ||
+          sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump --start=${LAST:?} --limit=1 $DATA/pg_wal/$SEGMENT ||
             sudo -u postgres sh -c 'mv /var/lib/fraiseql-resilience/received-wal/new/* /var/lib/fraiseql-resilience/received-wal'
           # Promote the standby as soon as it has replayed that record.
           timeout 600 sh -c "until sudo -u postgres psql -XAtc \"SELECT pg_promote() WHERE pg_last_wal_replay_lsn() > '$LAST'\" | grep -x t; do sleep 1; done"
@@ -200,17 +201,17 @@ steps:
     task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $PRIMARY, run: "sudo test -e /var/lib/postgresql/$VERSION/$INSTANCE/standby.signal || ! pgrep --list-full --exact postgres"}
+      - {host: $PRIMARY, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
       - {host: $PRIMARY, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
       - host: $PRIMARY
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
       - host: $PRIMARY
         run: |
           sudo rm --force /var/lib/fraiseql-resilience/fenced

@@ -54,6 +54,7 @@ parameters:
   MEMBER: The standby in the primary's region, if it is missing, too.
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
+  DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
 steps:
   - id: look
     type: check
@@ -147,7 +148,7 @@ steps:
         run: timeout 1500 sh -c "until sudo -u postgres pgbackrest --stanza=$STANZA check; do sleep 5; done"
       - host: $PRIMARY
         run: >-
-          sudo -u postgres find /var/lib/postgresql/$VERSION/$INSTANCE/pg_wal -name '*.history' | xargs -I {} sudo -u postgres
+          sudo -u postgres find $DATA/pg_wal -name '*.history' | xargs -I {} sudo -u postgres
           timeout 60 sh -c "until pgbackrest --stanza=$STANZA --no-archive-async archive-push {}; do sleep 1; done"
     next: {success: backup, failure: escalated, unknown: escalated}
   - id: backup

@@ -52,6 +52,7 @@ parameters:
   GATEWAY: The gateway that clients use, by its name in the inventory.
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
+  DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
 steps:
   - id: look
     type: check
@@ -198,17 +199,17 @@ steps:
     task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $FENCED, run: "sudo test -e /var/lib/postgresql/$VERSION/$INSTANCE/standby.signal || ! pgrep --list-full --exact postgres"}
+      - {host: $FENCED, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
       - {host: $FENCED, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
       - host: $FENCED
         run: |
-          cd /var/lib/postgresql/$VERSION &&
-          sudo mkdir --parents $INSTANCE &&
-          sudo mv --no-target-directory $INSTANCE $INSTANCE.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $INSTANCE && sudo chown --no-dereference postgres: $INSTANCE &&
-          sudo -u postgres chmod 700 $INSTANCE &&
+          cd / &&
+          sudo mkdir --parents $DATA &&
+          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
+          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
+          sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $INSTANCE/postgresql.auto.conf
+          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
       - host: $FENCED
         run: |
           sudo rm --force /var/lib/fraiseql-resilience/fenced

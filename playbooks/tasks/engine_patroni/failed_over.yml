@@ -13,11 +13,12 @@
     next_step: >-
       {{ 'resume Patroni, then run this command again' if paused
          else 'to move the primary anyway, run the playbook switchover' if healthy else elsewhere }}
-    next_shell: "{{ 'patronictl --config-file /etc/patroni/config.yml resume' if paused else omit }}"
+    next_shell: "{{ 'patronictl --config-file %s resume' | format(config) if paused else omit }}"
     next_host: "{{ (cluster.members | selectattr('ssh_answers') | first | default({'name': inventory_hostname})).name }}"
     next_playbook: "{{ 'switchover' if healthy and not paused else omit }}"
     next_variables: {resilience_lost_region: null}
   vars:
+    config: "{{ resilience_patroni_config | default('/etc/patroni/config.yml', true) }}"
     paused: "{{ cluster.patroni.paused }}"
     healthy: "{{ cluster.verdict == 'passed' }}"
     obstacle: >-
@@ -27,8 +28,8 @@
     # Patroni refuses to promote a member with the tag nofailover, also by hand.
     elsewhere: >-
       if another member of the old primary's region still runs, run this command again without resilience_lost_region. Otherwise, log in to a member
-      of another region, set nofailover to false in /etc/patroni/config.yml, and run systemctl reload patroni, then patronictl
-      --config-file /etc/patroni/config.yml failover. Rows that this member lacks are lost
+      of another region, set nofailover to false in {{ config }}, and run systemctl reload {{ resilience_patroni_unit | default('patroni') }},
+      then patronictl --config-file {{ config }} failover. Rows that this member lacks are lost
 
 - name: engine_patroni | failed_over | Show the plan of the failover
   ansible.builtin.debug:

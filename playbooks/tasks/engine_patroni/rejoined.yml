@@ -14,7 +14,7 @@
 
 - name: engine_patroni | rejoined | Start Patroni on the member
   ansible.builtin.systemd_service:
-    name: patroni.service
+    name: "{{ resilience_patroni_unit | default('patroni.service') }}"
     enabled: true
     state: started
   when: not new_host

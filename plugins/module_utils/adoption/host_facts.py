@@ -15,10 +15,13 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption impor
     member_facts,
     member_rules,
     originals,
+    patroni_facts,
+    patroni_rules,
     pgbackrest_rules,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_facts import Certificates
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import Wanted
+from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.patroni_rules import Patroni
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.pgbackrest_rules import Repository
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -30,6 +33,8 @@ Facts = dict[str, t.Any]
 ADOPTED = "/etc/fraiseql-resilience/adopted.json"
 #: The collection has set up a host with one of these files, even if an earlier version recorded no claims.
 DESCRIPTORS = ("/etc/fraiseql-resilience/member.json", "/etc/fraiseql-resilience/repository.json")
+#: The survey refuses a member with these, unless the adoption claims them.
+OF_PATRONI = ("/etc/patroni", "/etc/systemd/system/patroni.service")
 
 
 def standing(host: Host) -> str:
@@ -43,16 +48,21 @@ def standing(host: Host) -> str:
 def of_member(host: Host, wanted: Wanted, certificates: Certificates, run: Runner) -> Facts:
     """The module adoption_info documents the result."""
     now = standing(host)
-    facts = _of_pgbackrest(host, now, wanted.stanza, None)
+    facts = _of_pgbackrest(host, now, wanted.stanza, None) | _version(host, now, run)
+    patroni = patroni_facts.read(wanted, run) if now == "foreign" or wanted.patroni["config"] else None
+    if patroni and now == "foreign" and (found := patroni_rules.obstacles(patroni, wanted)):
+        return facts | {"obstacles": found}
     server = next((one for one in host.servers() if one.config_dir == wanted.config_dir), None)
     if server is None or not (server.pid or host.at(f"{server.data_dir}/global/pg_control").exists()):
         return facts
-    facts["places"] += [wanted.config_dir, wanted.data_dir] if now != "ours" else []
+    if now != "ours":
+        facts["places"] += [wanted.config_dir, wanted.data_dir, *(OF_PATRONI if patroni else [])]
     try:
         if now == "foreign":
-            member_facts.demand_manageable(host, server, wanted)
+            member_facts.demand_manageable(host, server, wanted, by_patroni=patroni is not None)
         member = member_facts.read(member_facts.local_server(wanted.config_dir, server.port, run), certificates)
         described = _described(member, wanted) | member_facts.own_rules(wanted.config_dir)
+        described |= _of_patroni(patroni, member, wanted) if patroni else {}
     except ResilienceError as error:
         # The playbook site must still be able to start a member that the collection manages, or has created.
         kept = originals.read(host)
@@ -77,13 +87,36 @@ def _described(member: member_rules.Member, wanted: Wanted) -> Facts:
         "kept": member_rules.kept(member, wanted), "replaced": member_rules.replaced(member, wanted),
         "overriding": sorted(member_rules.overriding(member, wanted)),
         "blocking": member_rules.blocking(member, wanted), "settings": member_rules.inherited(member),
+        "restart_seconds": member_rules.restart_seconds(member),
     }  # fmt: skip
+
+
+def _of_patroni(patroni: Patroni, member: member_rules.Member, wanted: Wanted) -> Facts:
+    mode = (patroni.dynamic or {}).get("synchronous_mode", False)
+    return {
+        "patroni": patroni.config,
+        "of_patroni": {
+            "scope": str(patroni.config.get("scope")), "synchronous_mode": "quorum" if mode == "quorum" else False,
+            "yielded": sorted(patroni_rules.YIELDED),
+        },
+        "replaced": sorted(set(member_rules.replaced(member, wanted)) - patroni_rules.OF_PATRONI),
+        # A new member gets the settings in Patroni's postgresql.conf from Patroni.
+        "settings": member_rules.inherited(member, f"{wanted.config_dir}/postgresql.conf"),
+    }  # fmt: skip
+
+
+def _version(host: Host, now: str, run: Runner) -> Facts:
+    if now != "foreign" or not host.at("/usr/bin/pgbackrest").exists():
+        return {"pgbackrest": ""}
+    return {
+        "pgbackrest": run(["pgbackrest", "version"], timeout=member_facts.ANSWER_SECONDS, check=False).stdout.strip()
+    }
 
 
 def of_repository(host: Host, stanza: str, wanted: Repository, run: Runner) -> Facts:
     """The module adoption_info documents the result."""
     now = standing(host)
-    facts = _of_pgbackrest(host, now, stanza, wanted)
+    facts = _of_pgbackrest(host, now, stanza, wanted) | _version(host, now, run)
     if not facts["stanza"] or facts["obstacles"]:
         return facts
     facts["places"].append(wanted.path)

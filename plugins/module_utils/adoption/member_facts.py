@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import re
+import time
 import typing as t
 from dataclasses import replace
 from pathlib import Path
@@ -62,7 +63,7 @@ def unit(config_dir: str) -> str:
     return "postgresql@{}-{}.service".format(*Path(config_dir).parts[-2:])
 
 
-def demand_manageable(host: Host, server: Server, wanted: Wanted) -> None:
+def demand_manageable(host: Host, server: Server, wanted: Wanted, *, by_patroni: bool) -> None:
     """Require that the roles can reload the server, and replace none of the operator's files.
 
     :raises RefusedError: they cannot.
@@ -73,9 +74,9 @@ def demand_manageable(host: Host, server: Server, wanted: Wanted) -> None:
     if server.port != wanted.port:
         raise RefusedError(f"set resilience_postgresql_port to {server.port} in the inventory")
     manager = host.unit_of(server.pid)
-    if manager.startswith("patroni"):
-        raise RefusedError(f"Patroni runs {server}. The collection cannot adopt a cluster of Patroni yet")
-    if manager != name:
+    if not by_patroni and (manager.startswith("patroni") or wanted.patroni["config"]):
+        raise RefusedError(f"no Patroni runs for {server}. Start Patroni, or remove resilience_patroni_config")
+    if not by_patroni and manager != name:
         raise RefusedError(f"{name} did not start {server}. Stop the server, and run systemctl start {name}")
     for file in ("resilience.conf", "replication.conf", "adopted.conf"):
         if host.at(f"{wanted.config_dir}/conf.d/{file}").exists():
@@ -87,6 +88,7 @@ def read(server: LocalServer, certificates: Certificates | None = None) -> Membe
 
     :raises RefusedError: the server does not answer, or cannot load its own files.
     """
+    begin = time.monotonic()
     try:
         state = json.loads(server.value(STATE, timeout=ANSWER_SECONDS))
     except CommandError as error:
@@ -97,7 +99,8 @@ def read(server: LocalServer, certificates: Certificates | None = None) -> Membe
         ) from error
     if errors := state.pop("errors"):
         raise RefusedError(f"PostgreSQL cannot reload its files. Correct the errors in {'; '.join(errors)}")
-    member = Member(**{**state, "lines": [Line(*line) for line in state["lines"]]})
+    lines = [Line(*line) for line in state.pop("lines")]
+    member = Member(**state, lines=lines, answer_seconds=time.monotonic() - begin)
     if certificates is None or member.used["ssl"] == "off":
         return member
     own, clients = (Path(member.used["data_directory"], member.used[name]) for name in ("ssl_cert_file", "ssl_ca_file"))

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 import typing as t
 from dataclasses import dataclass, field
@@ -37,6 +38,10 @@ STORES_NOTHING = re.compile(r"\s*(|:|(/usr)?(/bin/)?true|exit 0|cd \.)\s*")
 PGBACKREST = re.compile(r"""(/usr/bin/)?pgbackrest(\s+(--stanza[= ]\S+|archive-push|["']?%p["']?)){3}\s*""")
 #: Connections for pg_basebackup and for a standby that reconnects.
 SPARE_SENDERS = 3
+#: A restart has pauses: pg_ctlcluster polls for the server, and the synchronous standby retries its connection.
+RESTART_WAITS = 1.5
+#: It also starts about this many programs, each as slow as psql, and PostgreSQL frees and allocates shared_buffers.
+RESTART_PROGRAMS, SECONDS_PER_GIGABYTE = 8, 0.2
 
 
 class Line(t.NamedTuple):
@@ -52,7 +57,8 @@ class Wanted:
     """What the inventory says about the member.
 
     ``roles``: the collection's roles in PostgreSQL; the probe's role is first, and owns ``database``. ``slots``: those
-    of all members and receivers. ``settings``: the names in postgresql_settings.
+    of all members and receivers. ``settings``: the names in postgresql_settings. ``patroni``: the member's name and
+    address, the engine, and Patroni's unit, file and port.
     """
 
     config_dir: str
@@ -64,6 +70,7 @@ class Wanted:
     slots: t.Sequence[str] = ()
     settings: t.Sequence[str] = ()
     archive_also: str = ""
+    patroni: t.Mapping[str, t.Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -73,6 +80,7 @@ class Member:
     ``databases``: the owner by name. ``slots``: the type by name. ``asks_certificates``: whether pg_hba.conf needs
     certificates of clients. ``trusted``: whether the inventory's authority signed the server's certificate.
     ``lost_names``: its names that the new certificate lacks. ``same_authority``: whether ssl_ca_file is that authority.
+    ``answer_seconds``: how long psql needed to start, to log in and to read all this.
     """
 
     primary: bool
@@ -88,6 +96,7 @@ class Member:
     trusted: bool = False
     lost_names: t.Sequence[str] = ()
     same_authority: bool = False
+    answer_seconds: float = 0.0
 
     def theirs(self) -> dict[str, Line]:
         """The last line of each setting in the operator's files."""
@@ -230,12 +239,21 @@ def replaced(member: Member, wanted: Wanted) -> list[str]:
     return sorted(member.theirs().keys() & MANAGED - kept(member, wanted).keys() - {"port"})
 
 
-def inherited(member: Member) -> dict[str, str]:
-    """The operator's settings that a new member needs. Those of ALTER SYSTEM come with the backup."""
+def restart_seconds(member: Member) -> int:
+    """An estimate of how long clients cannot write while this server restarts after a checkpoint."""
+    gigabytes = int(member.used["shared_buffers"]) * int(member.used["block_size"]) / 2**30
+    return math.ceil(RESTART_WAITS + RESTART_PROGRAMS * member.answer_seconds + gigabytes * SECONDS_PER_GIGABYTE)
+
+
+def inherited(member: Member, *others: str) -> dict[str, str]:
+    """The operator's settings that a new member needs. Those of ALTER SYSTEM come with the backup.
+
+    :param others: more files whose settings the new member gets in another way.
+    """
     return {
         line.name: line.value
         for line in member.lines
-        if not line.file.endswith((*OWN_FILES, AUTO)) and line.name not in MANAGED
+        if not line.file.endswith((*OWN_FILES, AUTO, *others)) and line.name not in MANAGED
         and not OF_ONE_HOST.fullmatch(line.name)
     }  # fmt: skip
 

@@ -19,5 +19,6 @@ MEMBER: t.Final[dict[str, t.Any]] = {
         "slots": {"type": "list", "elements": "str", "default": []},
         "settings": {"type": "list", "elements": "str", "default": []},
         "archive_also": {"type": "str", "default": ""},
+        "patroni": {"type": "dict", "required": True},
     },
 }

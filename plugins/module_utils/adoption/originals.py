@@ -25,7 +25,7 @@ UNFINISHED = f"{FOLDER}/unfinished"
 PGBACKREST = ("/etc/pgbackrest.conf", "/etc/pgbackrest", "/etc/systemd/system/pgbackrest.service")
 PGBACKREST_FILES = (PGBACKREST[0], "/etc/pgbackrest/pgbackrest.conf", "/etc/pgbackrest/conf.d/*.conf", PGBACKREST[2])
 #: The collection adds lines to these files. The operator's lines stay, and may change after the adoption.
-SHARED_FILES = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf")
+SHARED_FILES = ("postgresql.conf", "postgresql.base.conf", "pg_hba.conf", "pg_ident.conf")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -33,7 +33,9 @@ class Originals:
     """A host before its adoption. ``config_dir`` is empty if it had no server.
 
     ``overrides``: values of ALTER SYSTEM. ``slots``: all slots; ``standby_slots``: those that the standbys used.
-    ``members``: the members that had data. ``served``: whether pgBackRest's server ran.
+    ``members``: the members that had data. ``served``: whether pgBackRest's server ran. ``patroni``: its ``unit``,
+    ``path``, ``config`` and ``dynamic`` configuration, the ``address`` of its API, and the collection's settings
+    that it had ``written``.
     """
 
     files: t.Mapping[str, t.Any]
@@ -47,12 +49,15 @@ class Originals:
     slots: t.Sequence[str] = ()
     standby_slots: t.Sequence[str] = ()
     members: t.Sequence[str] = ()
+    patroni: t.Mapping[str, t.Any] = dataclasses.field(default_factory=dict)
 
 
-def files(config_dir: str) -> dict[str, t.Any]:
-    """The files that an adoption changes, as they are now."""
-    paths = [*PGBACKREST_FILES, *(f"{config_dir}/{name}" for name in SHARED_FILES if config_dir)]
-    return old_files.as_record(old_files.read(map(Place, paths)))
+def files(config_dir: str, of_patroni: str = "") -> dict[str, t.Any]:
+    """The files that an adoption changes, as they are now. ``of_patroni``: the path of Patroni's configuration."""
+    # Patroni writes postgresql.conf itself, and includes the operator's file under another name.
+    names = set(SHARED_FILES) - {"postgresql.conf" if of_patroni else "postgresql.base.conf"}
+    paths = [*PGBACKREST_FILES, *(f"{config_dir}/{name}" for name in sorted(names) if config_dir), of_patroni]
+    return old_files.as_record(old_files.read(Place(path) for path in paths if path))
 
 
 def read(host: Host) -> Originals | None:
@@ -77,6 +82,14 @@ def restore_files(originals: Originals) -> None:
         now = member_facts.without_ours(owned_files.read(Path(path)) or "").encode()
         edited = now.rstrip() not in (b"", base64.b64decode(file.content).rstrip())
         old_files.write(path, dataclasses.replace(file, content=base64.b64encode(now).decode()) if edited else file)
+
+
+def unrestored(originals: Originals) -> list[str]:
+    """The files that differ from their originals. A shared file differs if it still has lines of the collection."""
+    before = old_files.of_record(originals.files)
+    differing = old_files.differing(before, old_files.read(map(Place, before)))
+    texts = {path: owned_files.read(Path(path)) or "" for path in differing if Path(path).name in SHARED_FILES}
+    return [path for path in differing if path not in texts or member_facts.without_ours(texts[path]) != texts[path]]
 
 
 def restore_overrides(originals: Originals) -> None:

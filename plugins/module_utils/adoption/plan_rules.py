@@ -30,6 +30,7 @@ class Plan:
     records: dict[str, t.Any] = field(default_factory=dict)
     slots: list[str] = field(default_factory=list)
     inheritance: dict[str, t.Any] = field(default_factory=dict)
+    restart_seconds: int = 0
 
 
 def plan(hosts: t.Mapping[str, Facts], confirmations: t.Mapping[str, int]) -> Plan:
@@ -59,6 +60,7 @@ def plan(hosts: t.Mapping[str, Facts], confirmations: t.Mapping[str, int]) -> Pl
         adopts=True, primary=primary, members=members, interim=_interim(servers, primary), slots=slots,
         records={name: _record(servers[name]) for name in members},
         inheritance=_inheritance(servers[primary]), notes=list(_notes(hosts, servers, primary)),
+        restart_seconds=servers[primary]["restart_seconds"],
     )  # fmt: skip
 
 
@@ -110,6 +112,10 @@ def _of_start(
             f"commits on {primary} wait for {_confirmations(first['synchronous'])} standbys, but for {confirmations}"
             " according to the inventory. Correct resilience_protection or resilience_region"
         )
+    versions = {name: facts["pgbackrest"] for name, facts in sorted(hosts.items()) if facts["pgbackrest"]}
+    if len(set(versions.values())) > 1:
+        told = ", ".join(f"{name} has {version}" for name, version in versions.items())
+        yield f"pgBackRest needs the same version on all hosts, but {told}. Upgrade the older ones"
     repositories = {name: facts["repository"] for name, facts in hosts.items() if "repository" in facts}
     for name, repository in repositories.items():
         if repository["system_id"] not in ("", first["system_id"]):
@@ -146,13 +152,17 @@ def _interim(servers: t.Mapping[str, Facts], primary: str) -> str | None:
 
 
 def _inheritance(server: Facts) -> dict[str, t.Any]:
-    return _record(server) | {name: server[name] for name in ("settings", "ident")}
+    return _record(server) | {name: server[name] for name in ("settings", "ident", "patroni") if name in server}
 
 
 def _record(server: Facts) -> dict[str, t.Any]:
     # A restore writes the other two itself.
     managed = sorted(MANAGED - {"restore_command", "recovery_target_timeline"})
-    return {"managed": managed, **{name: server[name] for name in ("port", "kept", "hba")}}
+    return {
+        "managed": managed,
+        **{name: server[name] for name in ("port", "kept", "hba")},
+        **server.get("of_patroni", {}),
+    }
 
 
 def _notes(hosts: t.Mapping[str, Facts], servers: t.Mapping[str, Facts], primary: str) -> t.Iterator[str]:
@@ -167,12 +177,22 @@ def _notes(hosts: t.Mapping[str, Facts], servers: t.Mapping[str, Facts], primary
             yield f"{name}: ALTER SYSTEM RESET removes these overrides: {', '.join(server['overriding'])}"
         if server["blocking"]:
             yield f"{name} must restart before other hosts can use it: {', '.join(server['blocking'])}"
-    if "max_slot_wal_keep_size" not in servers[primary]["kept"]:
-        yield "postgresql_max_slot_wal_keep_size_mb limits the WAL that a slot retains from now on"
-    if not servers[primary]["archives"]:
-        yield f"archive_mode is off, so backups begin only after a restart of {primary}"
-    if not servers[primary]["checksums"]:
-        yield "data checksums are off, so the verification of backups cannot find damaged pages"
+    yield from _notes_of_primary(primary, servers[primary])
     for name, facts in sorted(hosts.items()):
         if "repository" in facts:
             yield f"{name} keeps its stanza with {facts['repository']['backups']} backups"
+
+
+def _notes_of_primary(primary: str, server: Facts) -> t.Iterator[str]:
+    if "max_slot_wal_keep_size" not in server["kept"]:
+        yield "postgresql_max_slot_wal_keep_size_mb limits the WAL that a slot retains from now on"
+    if not server["archives"]:
+        yield f"archive_mode is off, so backups begin only after a restart of {primary}"
+    if server["blocking"] or not server["archives"]:
+        yield f"Clients cannot write for about {server['restart_seconds']} s while {primary} restarts"
+    if "patroni" in server:
+        yield "Patroni keeps its etcd, REST API, logins and timeouts. It promotes only members in patroni_region"
+        yield "Patroni no longer writes pg_hba.conf, pg_ident.conf and the collection's settings"
+        yield "Patroni sets synchronous_standby_names as resilience_protection says, and restore_command on standbys"
+    if not server["checksums"]:
+        yield "data checksums are off, so the verification of backups cannot find damaged pages"

@@ -8,9 +8,11 @@ from __future__ import annotations
 import time
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import Engine
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.rest import Ask, ask
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
@@ -21,6 +23,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 
 CONFIG = "/etc/patroni/config.yml"
+#: Root does not run patronictl, because this user may own the configuration.
+USER = "postgres"
 #: ``patronictl remove`` wants this sentence as its confirmation.
 AWARE = "Yes I am aware"
 #: Its message if the cluster has a leader, and the seconds until the next attempt.
@@ -63,9 +67,10 @@ def _said(
 ) -> tuple[dict[str, t.Any], dict[str, t.Any], dict[str, t.Any]] | None:
     """One member's answers: the cluster, the member, the shared configuration. None if Patroni does not answer."""
     found = []
+    tls = None if facts["patroni"].get("plain") else {"ca": facts["ca"]}
     for path in ("/cluster", "/patroni", "/config"):
         try:
-            _status, content = ask((address, facts["patroni"]["port"]), path, {"ca": facts["ca"]}, timeout=timeout)
+            _status, content = ask((address, facts["patroni"]["port"]), path, tls, timeout=timeout)
         except OSError:
             return None
         if not isinstance(content, dict):
@@ -75,7 +80,10 @@ def _said(
 
 
 class Api:
-    """The REST API of this host's Patroni. Changes need a client certificate of the cluster's authority."""
+    """The REST API of this host's Patroni. Changes need a client certificate of the cluster's authority.
+
+    An adopted Patroni keeps its API, which has no TLS (``plain``), and may need a password.
+    """
 
     def __init__(self, member: t.Mapping[str, t.Any], ask: Ask = ask) -> None:
         if not member.get("patroni"):
@@ -116,16 +124,18 @@ class Api:
         return content
 
     def _asked(self, path: str, method: str, body: t.Any, timeout: float) -> tuple[int, t.Any]:
-        tls = self._member["patroni"]
-        place = (self._member["address"], tls["port"])
+        api = self._member["patroni"]
+        place = (self._member["address"], api["port"])
+        login = owned_files.read(Path(api["authorization"])) if "authorization" in api else api.get("login")
+        request = {"method": method, "body": body, **({"headers": {"Authorization": login}} if login else {})}
         try:
-            return self._ask(place, f"/{path}", tls, method=method, body=body, timeout=timeout)
+            return self._ask(place, f"/{path}", None if api.get("plain") else api, timeout=timeout, **request)
         except OSError as error:
             raise UnknownError(
                 f"Patroni on {self._member['name']} does not answer: {error}",
-                given=f"{method} https://{place[0]}:{place[1]}/{path}",
+                given=f"{method} {place[0]}:{place[1]}/{path}",
                 changed=method != "GET",
-                next_shell="systemctl start patroni",
+                next_shell=f"systemctl start {self._member.get('unit', 'patroni').removesuffix('.service')}",
                 next_host=self._member["name"],
                 next_variables={},
             ) from error
@@ -139,6 +149,20 @@ def differences(wanted: t.Mapping[str, t.Any], there: t.Mapping[str, t.Any]) -> 
             if inner := differences(value, there[key]):
                 found[key] = inner
         elif there.get(key) != value:
+            # Patroni would store None within a part that it does not have yet.
+            found[key] = merged({}, value) if isinstance(value, dict) else value
+    return found
+
+
+def merged(there: t.Mapping[str, t.Any], change: t.Mapping[str, t.Any]) -> dict[str, t.Any]:
+    """The configuration after a change. None removes a setting (RFC 7386)."""
+    found = dict(there)
+    for key, value in change.items():
+        if value is None:
+            found.pop(key, None)
+        elif isinstance(value, dict):
+            found[key] = merged(found[key] if isinstance(found.get(key), dict) else {}, value)
+        else:
             found[key] = value
     return found
 
@@ -178,26 +202,26 @@ def end_trial(
                 raise
 
 
-def pause(cluster: str, timeout: float, *, run: Runner) -> None:
+def pause(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) -> None:
     """Pause Patroni's automatic failover, and wait some seconds until every member knows it.
 
     A second call changes nothing.
 
     :raises UnknownError: no member accepted the pause.
     """
-    argv = ["patronictl", "--config-file", CONFIG, "pause", "--wait", cluster]
-    answer = run(argv, timeout=timeout, check=False)
+    argv = ["patronictl", "--config-file", config, "pause", "--wait", cluster]
+    answer = run(argv, timeout=timeout, user=USER, check=False)
     if answer.rc != 0 and "already paused" not in answer.stdout + answer.stderr:
         raise UnknownError(
             f"could not pause Patroni in {cluster}: {(answer.stderr or answer.stdout).strip()[-500:]}",
             changed=True,
             next_step="see with the command below whether etcd answers, and on which members Patroni runs. Start what"
             " does not run, then run this playbook again",
-            next_shell=f"patronictl --config-file {CONFIG} list",
+            next_shell=f"patronictl --config-file {config} list",
         )
 
 
-def forget(cluster: str, timeout: float, *, run: Runner) -> None:
+def forget(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) -> None:
     """Remove a cluster's state from etcd, if the cluster has no leader.
 
     If Patroni was paused when it stopped, the leader lock stays in etcd until it expires. This function waits for that.
@@ -206,7 +230,7 @@ def forget(cluster: str, timeout: float, *, run: Runner) -> None:
     :raises RefusedError: a member still holds the lock after ``timeout`` seconds, so Patroni runs there.
     """
     deadline = Deadline(timeout)
-    while not _removed(cluster, run):
+    while not _removed(cluster, run, config):
         if deadline.expired():
             raise RefusedError(
                 f"Patroni still has a leader in {cluster}, so the state of the cluster in etcd was not removed",
@@ -215,14 +239,15 @@ def forget(cluster: str, timeout: float, *, run: Runner) -> None:
         time.sleep(LEASE_LOOK_SECONDS)
 
 
-def _removed(cluster: str, run: Runner) -> bool:
+def _removed(cluster: str, run: Runner, config: str) -> bool:
     """Whether the state was removed. False if a member holds the leader lock, or its lock has not expired yet.
 
     :raises UnknownError: Patroni could not remove the state.
     """
     answer = run(
-        ["patronictl", "--config-file", CONFIG, "remove", cluster],
+        ["patronictl", "--config-file", config, "remove", cluster],
         timeout=30,
+        user=USER,
         stdin=f"{cluster}\n{AWARE}\n",
         check=False,
     )
@@ -231,8 +256,8 @@ def _removed(cluster: str, run: Runner) -> bool:
     if answer.rc != 0:
         raise UnknownError(
             f"could not remove the state of {cluster} from etcd: {(answer.stderr or answer.stdout).strip()[-500:]}",
-            next_step=f"run patronictl --config-file {CONFIG} list. If it fails, too, repair etcd. Then run this"
+            next_step=f"run patronictl --config-file {config} list. If it fails, too, repair etcd. Then run this"
             " command again",
-            next_shell=f"patronictl --config-file {CONFIG} list",
+            next_shell=f"patronictl --config-file {config} list",
         )
     return True

@@ -138,7 +138,7 @@ def places(
         found += [Place(f"{config}/{name}", (server,)) for name in names]
         found += [Place(f"{UNITS}/{member['server_unit']}.d/resilience.conf", (READ_UNITS,)), *OF_PGBACKREST]
         if member.get("patroni"):
-            found.append(Place(PATRONI, (server,)))
+            found.append(Place(member["patroni"].get("config", PATRONI), (server,)))
     if repository:
         found += [*OF_PGBACKREST, *OF_RECEIVER]
     if monitoring:

@@ -38,7 +38,7 @@ BOUND = frozenset({
     "resilience_rejoin_keep", "resilience_repository_backup_age_days", "resilience_repository_before",
     "resilience_repository_hide_newer", "resilience_repository_reader", "resilience_retire_generation",
     "resilience_s3_address", "resilience_scenario", "resilience_site_trial", "resilience_slot", "resilience_stanza",
-    "resilience_adopt", "resilience_postgresql_data_directory",
+    "resilience_adopt", "resilience_postgresql_data_directory", "resilience_patroni_config", "resilience_patroni_unit",
 })  # fmt: skip
 BOUND_BEGIN = ("resilience_restore_", "resilience_drill_", "resilience_table")
 #: Variables that name the groups of members, observers, repositories …

@@ -58,6 +58,10 @@ resilience_postgresql_cluster_name: main
 resilience_postgresql_data_directory: "/var/lib/postgresql/{{ resilience_postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
 # Name of a running cluster that the playbook site may adopt. Without this, it refuses a cluster that it did not create.
 resilience_adopt: ""
+# Configuration file of your own Patroni in an adopted cluster. This Patroni keeps its etcd, its REST API and its logins.
+resilience_patroni_config: ""
+# systemd unit of Patroni. Only an adopted cluster can have another one.
+resilience_patroni_unit: patroni.service
 # TCP port of PostgreSQL.
 resilience_postgresql_port: 5432
 # Data directories of other PostgreSQL clusters that stay on a member. Without this, a host with a PostgreSQL cluster is refused.

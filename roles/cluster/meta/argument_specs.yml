@@ -219,6 +219,14 @@ argument_specs:
         description: Name of a running cluster that the playbook site may adopt. Without this, it refuses a cluster that it did not create.
         type: str
         default: ""
+      resilience_patroni_config:
+        description: Configuration file of your own Patroni in an adopted cluster. This Patroni keeps its etcd, its REST API and its logins.
+        type: str
+        default: ""
+      resilience_patroni_unit:
+        description: systemd unit of Patroni. Only an adopted cluster can have another one.
+        type: str
+        default: patroni.service
       resilience_neighbours:
         description: >-
           Data directories of other PostgreSQL clusters that stay on a member beside this one. They need their own

@@ -46,8 +46,20 @@
         __resilience_obstacles: >-
           {{ (['this run lacks %s. An adoption needs all hosts of the cluster' | format(__resilience_left_out | sort | join(', '))]
               if __resilience_left_out and (__resilience_adoption.adopts or __resilience_adoption.obstacles) else __resilience_adoption.obstacles)
-             + (['resilience_ha_engine is patroni, but an adopted cluster supports only the engine manual']
-                if resilience_ha_engine == 'patroni' and (__resilience_adoption.adopts or 'adopted' in __resilience_told) else []) }}
+             + (__resilience_of_engine | select if __resilience_adoption.adopts or 'adopted' in __resilience_told else []) }}
+        __resilience_home: "{{ patroni_region | default(hostvars[__resilience_members | first].resilience_region, true) }}"
+        __resilience_at_home: "{{ __resilience_members | map('extract', hostvars) | selectattr('resilience_region', '==', __resilience_home) }}"
+        __resilience_of_engine:
+          - >-
+            {{ 'resilience_ha_engine is patroni, but Patroni does not run this cluster. Set it to manual'
+               if resilience_ha_engine == 'patroni' and not resilience_patroni_config else '' }}
+          - >-
+            {{ 'the cluster keeps its own etcd. Remove its hosts from the group ' ~ resilience_etcd_group
+               if resilience_patroni_config and groups[resilience_etcd_group] | default([]) | intersect(groups[resilience_cluster]) else '' }}
+          - >-
+            {{ 'Patroni would promote only members in the region %s. Set patroni_region to a region with the primary and a standby'
+               | format(__resilience_home) if resilience_patroni_config and __resilience_adoption.adopts and (__resilience_at_home | length < 2
+               or __resilience_adoption.primary not in __resilience_at_home | map(attribute='inventory_hostname')) else '' }}
       when: inventory_hostname == __resilience_speaker
 
     - name: adoption | Show what the adoption keeps and changes

@@ -60,7 +60,7 @@ __resilience_secrets:
     {{ [resilience_members_group, resilience_repositories_group, resilience_gateways_group, resilience_observers_group] }}
   resilience_probe_password: "{{ [resilience_members_group, resilience_gateways_group, resilience_observers_group] }}"
   resilience_cipher_passphrase: "{{ [resilience_members_group, resilience_repositories_group] }}"
-  resilience_etcd_password: "{{ [resilience_members_group, resilience_etcd_group] if resilience_ha_engine == 'patroni' else [] }}"
+  resilience_etcd_password: "{{ [resilience_members_group, resilience_etcd_group] if resilience_ha_engine == 'patroni' and not resilience_patroni_config else [] }}"
   pgbackrest_s3_key: &with_s3 >-
     {{ [resilience_members_group, resilience_repositories_group] if pgbackrest_s3_endpoint | default('') else [] }}
   pgbackrest_s3_key_secret: *with_s3
@@ -206,9 +206,9 @@ __resilience_ports:
       variable: resilience_postgresql_port
       units:
         - "postgresql@{{ resilience_postgresql_version }}-{{ resilience_postgresql_cluster_name }}.service"
-        - patroni.service
+        - "{{ resilience_patroni_unit }}"
   patroni:
-    - {port: "{{ patroni_rest_port | default(8009) }}", variable: patroni_rest_port, units: [patroni.service]}
+    - {port: "{{ patroni_rest_port | default(8009) }}", variable: patroni_rest_port, units: ["{{ resilience_patroni_unit }}"]}
   pgbackrest:
     - {port: "{{ pgbackrest_port | default(8432) }}", variable: pgbackrest_port, units: [pgbackrest.service]}
   health:
@@ -267,7 +267,9 @@ __resilience_adoptee: >-
       'data_dir': resilience_postgresql_data_directory, 'port': resilience_postgresql_port | int, 'stanza': resilience_stanza | string,
       'roles': [resilience_probe_user, resilience_monitor_user, resilience_replication_user], 'database': resilience_probe_database,
       'slots': __resilience_slots, 'settings': postgresql_settings | default({}) | list,
-      'archive_also': postgresql_archive_also | default('')} }}
+      'archive_also': postgresql_archive_also | default(''),
+      'patroni': {'name': inventory_hostname, 'address': resilience_address, 'engine': resilience_ha_engine, 'unit': resilience_patroni_unit,
+                  'config': resilience_patroni_config, 'port': patroni_rest_port | default(8009) | int}} }}
 __resilience_adopted_repository: >-
   {{ {'stanza': resilience_stanza | string, 'path': pgbackrest_repo1_path | default('/var/lib/pgbackrest'),
       'user': pgbackrest_user | default('postgres'), 'passphrase': resilience_cipher_passphrase,

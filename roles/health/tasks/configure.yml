@@ -36,8 +36,6 @@
   no_log: "{{ resilience_secure_logging | bool }}"
   notify: "{{ [] if __health_left_to_site else ['Reload the health agent'] }}"
   check_mode: "{{ ansible_check_mode or __resilience_planning | default(false) or __health_left_to_site }}"
-  # In check mode, the group may not exist yet, because a package creates it.
-  when: not (ansible_check_mode and __resilience_apt | default({}) is changed)
   vars:
     # An older program would not start with a check that it does not know.
     __health_left_to_site: >-

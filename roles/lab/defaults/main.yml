@@ -19,6 +19,10 @@ lab_cluster: lab
 # How Ansible logs in to the hosts. root logs in as root. sudo and su log in as user ops, who becomes root with a password. Choose it
 # when you create the lab.
 lab_login: root
+# Whether the hosts accept SSH only from a jump host, which is a seventh container. Choose it when you create the lab.
+lab_jump_host: false
+# Whether the names of the cluster's hosts have only IPv6 addresses. Network faults then have no effect. Choose it when you create the lab.
+lab_ipv6: false
 # Seconds that a host may take to boot.
 lab_boot_timeout: 300
 # Whether the hosts have CAP_SYS_ADMIN, so that systemd confines services as on a real machine. Choose it when you create the lab.

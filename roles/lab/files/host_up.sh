@@ -2,7 +2,8 @@
 # Starts one host and waits until it accepts SSH: host_up.sh HOST ADDRESS. Prints what it changed.
 #
 # Environment: LAB (name), LAB_DIRECTORY, LAB_IMAGE, LAB_HOSTS (host:address ...), LAB_LOGIN (root, sudo or su), LAB_SANDBOX (yes: systemd
-# can confine services), LAB_COMPILE_ONCE (yes: install compile_once.py), LAB_TIMEOUT (seconds).
+# can confine services), LAB_COMPILE_ONCE (yes: install compile_once.py), LAB_JUMP (address of the jump host, if any),
+# LAB_TIMEOUT (seconds).
 # LAB_CHECK=yes only prints what would change.
 set -euo pipefail
 host=$1 address=$2
@@ -26,13 +27,18 @@ not_removed() {
 }
 
 run() {
-  local known=()
-  for pair in $LAB_HOSTS; do known+=(--add-host "$pair"); done
+  local options=() addresses=ip=$address
+  for pair in $LAB_HOSTS; do
+    options+=(--add-host "$pair")
+    [[ $pair != "$host":*::* ]] || addresses+=,ip6=${pair#*:}
+  done
+  # A hardened host runs no program from /tmp.
+  [ "$LAB_LOGIN" = root ] || options+=(--tmpfs "/tmp:noexec,mode=1777")
   # NET_ADMIN lets root close connections of other processes, like on a real host. The network belongs to this container alone. If the
   # container does not start, it is removed, so that the next run creates it again.
   # In Podman's default cgroup, all hosts together get only the CPU time of one worker of Ansible. Commits then wait for seconds.
   podman run --detach --quiet --name "$container" --hostname "$host" --label "$label=$LAB" --systemd=always --cgroup-parent / \
-    --network "$LAB:ip=$address,mac=$mac" "${known[@]}" --shm-size 256m --security-opt label=disable \
+    --network "$LAB:$addresses,mac=$mac" "${options[@]}" --shm-size 256m --security-opt label=disable \
     --cap-add "NET_ADMIN${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "$LAB_IMAGE" >/dev/null 8>&- || {
     podman rm --force --volumes --ignore "$container" >/dev/null
     fail "podman could not run it"
@@ -57,7 +63,9 @@ booted() {
 }
 
 reached() {
-  until ssh -F /dev/null -i "$LAB_DIRECTORY/ssh/id_ed25519" -o BatchMode=yes -o IdentitiesOnly=yes -o ConnectTimeout=2 \
+  local config=/dev/null
+  [ -z "$LAB_JUMP" ] || config=$LAB_DIRECTORY/ssh/config
+  until ssh -F "$config" -i "$LAB_DIRECTORY/ssh/id_ed25519" -o BatchMode=yes -o IdentitiesOnly=yes -o ConnectTimeout=2 \
     -o "UserKnownHostsFile=$LAB_DIRECTORY/ssh/known_hosts" -o StrictHostKeyChecking=yes "$user@$address" true 2>"$LAB_DIRECTORY/ssh/$host.log"; do
     not_removed
     [ "$SECONDS" -lt "$deadline" ] || fail "no SSH within $LAB_TIMEOUT s: $(tail -n 1 "$LAB_DIRECTORY/ssh/$host.log")"
@@ -99,6 +107,10 @@ for unit in "$LAB_DIRECTORY/hosts/$host"/*.service; do
     fail "$(basename "$unit") does not start"
 done
 [ "$LAB_LOGIN" = root ] || podman exec --interactive "$container" sh -s "$LAB_LOGIN" <"$here/login.sh" || fail "ops cannot log in"
+if [ -n "$LAB_JUMP" ] && [ "$address" != "$LAB_JUMP" ]; then
+  podman exec "$container" sh -c "echo 'AllowUsers *@$LAB_JUMP' >/etc/ssh/sshd_config.d/jump.conf && systemctl reload ssh.service" ||
+    fail "sshd could not be limited to the jump host"
+fi
 if [ -n "${LAB_COMPILE_ONCE:-}" ]; then
   podman exec --interactive "$container" sh -c 'install -D -m 0600 /dev/stdin "$(python3 -m site --user-site)/usercustomize.py"' \
     <"$here/compile_once.py" || fail "compile_once.py could not be installed"

@@ -105,6 +105,16 @@ argument_specs:
           - It needs another image, so choose it when you create the lab.
         type: bool
         default: false
+      lab_jump_host:
+        description: Whether the hosts accept SSH only from a jump host, which is a seventh container. Choose it when you create the lab.
+        type: bool
+        default: false
+      lab_ipv6:
+        description: >-
+          Whether the names of the cluster's hosts have only IPv6 addresses. Network faults then have no effect. Choose it when you
+          create the lab.
+        type: bool
+        default: false
       lab_compile_once:
         description: >-
           Whether the hosts keep the compiled code of Ansible's modules. Tests then end sooner, but measured times are shorter than on

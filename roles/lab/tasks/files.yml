@@ -21,9 +21,9 @@
 
 - name: files | Create a shared directory for each host of the lab
   ansible.builtin.command:
-    argv: "{{ ['install', '--directory', '--mode=0755', '--owner=root', '--group=root'] + (lab_hosts.keys() | list) }}"
+    argv: "{{ ['install', '--directory', '--mode=0755', '--owner=root', '--group=root'] + (lab_ssh_addresses.keys() | list) }}"
     chdir: "{{ lab_path }}/hosts"
-    creates: "{{ lab_path }}/hosts/{{ lab_hosts.keys() | last }}"
+    creates: "{{ lab_path }}/hosts/{{ lab_ssh_addresses.keys() | last }}"
   become: "{{ lab_become }}"
   when: not ansible_check_mode
 
@@ -79,7 +79,7 @@
     type: ed25519
     comment: "{{ item }}"
   become: "{{ lab_become }}"
-  loop: "{{ lab_hosts.keys() }}"
+  loop: "{{ lab_ssh_addresses.keys() }}"
   when: (lab_path ~ '/hosts/' ~ item ~ '/ssh_host_ed25519_key.pub') is not exists
 
 - name: files | Create the certificates of the lab
@@ -92,6 +92,13 @@
     mode: "0644"
   when: not ansible_check_mode
 
+- name: files | Tell SSH to reach the lab's hosts through the jump host
+  ansible.builtin.template:
+    src: ssh_config.j2
+    dest: "{{ lab_path }}/ssh/config"
+    mode: "0644"
+  when: lab_jump_host | bool and not ansible_check_mode
+
 - name: files | Allow logins with the lab's SSH key on each host
   ansible.builtin.copy:
     src: "{{ lab_path }}/ssh/id_ed25519.pub"
@@ -101,7 +108,7 @@
     # sshd reads this file as the user that logs in.
     mode: "0644"
   become: "{{ lab_become }}"
-  loop: "{{ lab_hosts.keys() }}"
+  loop: "{{ lab_ssh_addresses.keys() }}"
   when: not ansible_check_mode and (lab_path ~ '/hosts/' ~ item ~ '/authorized_keys') is not exists
 
 - name: files | Write the passwords of ops and root for each host
@@ -114,7 +121,7 @@
     group: root
     mode: "0600"
   become: "{{ lab_become }}"
-  loop: "{{ lab_hosts.keys() }}"
+  loop: "{{ lab_ssh_addresses.keys() }}"
   no_log: true
   vars:
     lab_password: "{{ (lookup('ansible.builtin.file', lab_path ~ '/secrets.yml') | from_yaml).resilience_login_password }}"

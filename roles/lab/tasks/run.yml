@@ -1,7 +1,7 @@
 ---
 - name: run | Create the network of the lab
   ansible.builtin.command:
-    argv: ["{{ role_path }}/files/network.sh", up, "{{ lab_name }}", "{{ lab_subnet }}", "{{ lab_range }}"]
+    argv: ["{{ role_path }}/files/network.sh", up, "{{ lab_name }}", "{{ lab_subnet }}", "{{ lab_range }}", "{{ lab_ipv6_prefix }}"]
   become: "{{ lab_become }}"
   environment: "{{ lab_environment }}"
   register: lab_network
@@ -9,8 +9,8 @@
 
 - name: run | Start the lab's hosts and wait until they answer
   ansible.builtin.command:
-    argv: [xargs, --max-args=2, --max-procs=6, "{{ role_path }}/files/host_up.sh"]
-    stdin: "{{ lab_addresses.items() | selectattr(0, 'in', lab_wanted_hosts) | map('join', ' ') | join('\n') }}"
+    argv: [xargs, --max-args=2, --max-procs=7, "{{ role_path }}/files/host_up.sh"]
+    stdin: "{{ lab_ssh_addresses.items() | selectattr(0, 'in', lab_wanted_hosts) | map('join', ' ') | join('\n') }}"
   become: "{{ lab_become }}"
   environment: "{{ lab_environment | combine(lab_arguments) }}"
   check_mode: false
@@ -22,8 +22,9 @@
       LAB_CHECK: "{{ 'yes' if ansible_check_mode else '' }}"
       LAB_COMPILE_ONCE: "{{ 'yes' if lab_compile_once | bool else '' }}"
       LAB_DIRECTORY: "{{ lab_path }}"
-      LAB_HOSTS: "{{ lab_addresses.items() | map('join', ':') | join(' ') }}"
+      LAB_HOSTS: "{{ lab_names.items() | map('join', ':') | join(' ') }}"
       LAB_IMAGE: "{{ lab_image_name }}"
+      LAB_JUMP: "{{ lab_ssh_addresses.jump | default('') }}"
       LAB_LOGIN: "{{ lab_login }}"
       LAB_SANDBOX: "{{ 'yes' if lab_sandbox | bool else '' }}"
       LAB_TIMEOUT: "{{ lab_boot_timeout }}"

@@ -19,12 +19,23 @@ lab_addresses: >-
   {%- set _ = found.update({name: base[0] ~ '.' ~ base[1] ~ '.' ~ (base[2] | int + host.block) ~ '.' ~ host.number}) -%}
   {%- endfor -%}
   {{ found }}
+# The same for the hosts and the jump host.
+lab_ssh_addresses: "{{ lab_addresses | combine({'jump': lab_subnet | regex_replace('0/.*', '2')} if lab_jump_host | bool else {}) }}"
+# The lab's /64 in 2001:2::/48, the IPv6 range for benchmarks. It has the second and third number of lab_subnet.
+lab_ipv6_prefix: "{{ '2001:2:0:%02x%02x::' | format(lab_subnet.split('.')[1] | int, lab_subnet.split('.')[2] | int) if lab_ipv6 | bool else '' }}"
+# The address that each host's name has on the hosts. The object store is not part of the cluster, and listens only on IPv4.
+lab_names: >-
+  {%- set found = dict(lab_addresses) -%}
+  {%- for name, host in lab_hosts.items() if lab_ipv6 | bool and 'stores' not in host.groups -%}
+  {%- set _ = found.update({name: lab_ipv6_prefix ~ host.block ~ ':' ~ host.number}) -%}
+  {%- endfor -%}
+  {{ found }}
 # Where the lab sends its alerts: by default this machine, which is the gateway of the lab's network.
 lab_told: "{{ lab_webhook or 'http://' ~ (lab_subnet | split('/') | first | regex_replace('[0-9]+$', '1')) ~ ':9087' }}"
 # The lab's push server. Each person has a topic there.
 lab_phones: "https://{{ lab_addresses['store-b'] }}:2586"
 # Hosts that lab_up starts.
-lab_wanted_hosts: "{{ lab_hosts | list }}"
+lab_wanted_hosts: "{{ lab_ssh_addresses | list }}"
 # <host>:<address> of all hosts, and of the hosts in the lost region.
 lab_all_hosts: "{{ lab_addresses.items() | map('join', ':') }}"
 lab_region_hosts: >-
@@ -55,7 +66,8 @@ lab_application_hosts: [repo-a, store-b]
 # If one of these values changes, the lab needs another lab_directory.
 lab_identity: >-
   {{ {'name': lab_name, 'subnet': lab_subnet, 'release': lab_debian_release} | combine({'monitoring': true} if lab_monitoring | bool else {})
-     | combine({'login': lab_login} if lab_login != 'root' else {}) }}
+     | combine({'login': lab_login} if lab_login != 'root' else {}, {'jump_host': true} if lab_jump_host | bool else {},
+               {'ipv6': true} if lab_ipv6 | bool else {}) }}
 # User that Ansible logs in as.
 lab_user: "{{ 'root' if lab_login == 'root' else 'ops' }}"
 
@@ -117,7 +129,8 @@ lab_control_directory: >-
 lab_ssh_options: >-
   -o ControlMaster=auto -o ControlPersist=300s -o ControlPath={{ lab_control_directory }}/%C
   -o UserKnownHostsFile={{ lab_path }}/ssh/known_hosts -o StrictHostKeyChecking=yes -o IdentitiesOnly=yes
-  -o ConnectTimeout=2 -o ServerAliveInterval=1 -o ServerAliveCountMax=2
+  {{ '-F %s/ssh/config -o ConnectTimeout=10 -o ServerAliveCountMax=5' | format(lab_path) if lab_jump_host | bool
+     else '-o ConnectTimeout=2 -o ServerAliveCountMax=2' }} -o ServerAliveInterval=1
 
 # Podman and routes need root. The lab's files belong to the user who runs the playbook.
 lab_become: "{{ lookup('ansible.builtin.pipe', 'id -u') != '0' }}"

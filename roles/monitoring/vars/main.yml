@@ -170,7 +170,7 @@ __monitoring_args_node:
   - --web.config.file=/etc/prometheus/resilience-web.yml
   - "--collector.textfile.directory={{ backup_metrics_directory | default('/var/lib/prometheus/node-exporter') }}"
   - --collector.systemd
-  - --collector.systemd.unit-include=(resilience-.*|postgresql.*|patroni|pgbackrest|pgbouncer|haproxy|etcd)[.](service|timer)
+  - --collector.systemd.unit-include=(resilience-.*|postgresql.*|patroni.*|pgbackrest|pgbouncer|haproxy|etcd)[.](service|timer)
   - --collector.systemd.enable-restarts-metrics
   # Debian also excludes /mnt and /media, where a site may have its database.
   - --collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(docker|containers/storage)/.+)($|/)

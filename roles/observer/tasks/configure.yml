@@ -19,8 +19,6 @@
     files:
       - {dest: "{{ __observer_pgpass_path }}", content: "{{ __observer_pgpass }}", owner: "{{ __observer_user }}", mode: "0600"}
   no_log: "{{ resilience_secure_logging | bool }}"
-  # In check mode, this user may not exist yet.
-  when: not (ansible_check_mode and __observer_made | default({}) is changed)
 
 - name: configure | Reload systemd if the probe's unit changed
   ansible.builtin.meta: flush_handlers

@@ -13,4 +13,3 @@
     create_home: false
     home: /nonexistent
     shell: /usr/sbin/nologin
-  register: __observer_made

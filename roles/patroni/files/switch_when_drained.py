@@ -19,6 +19,7 @@ import json
 import ssl
 import sys
 import typing as t
+from pathlib import Path
 
 import gateway_word
 
@@ -40,13 +41,18 @@ def act(member: dict[str, t.Any], given: argparse.Namespace) -> tuple[str, str]:
 def ask(member: dict[str, t.Any], request: dict[str, str]) -> tuple[int, str]:
     """Request a switchover. Returns the status and the text of Patroni's answer."""
     patroni = member["patroni"]
-    context = ssl.create_default_context(cafile=patroni["ca"])
-    context.load_cert_chain(patroni["cert"], patroni["key"])
-    connection = http.client.HTTPSConnection(
-        member["address"], patroni["port"], timeout=ANSWER_SECONDS, context=context
-    )
+    # An adopted Patroni keeps its API, which has no TLS, and may need a password.
+    login = Path(patroni["authorization"]).read_text(encoding="utf-8") if "authorization" in patroni else ""
+    if patroni.get("plain"):
+        connection = http.client.HTTPConnection(member["address"], patroni["port"], timeout=ANSWER_SECONDS)
+    else:
+        context = ssl.create_default_context(cafile=patroni["ca"])
+        context.load_cert_chain(patroni["cert"], patroni["key"])
+        connection = http.client.HTTPSConnection(
+            member["address"], patroni["port"], timeout=ANSWER_SECONDS, context=context
+        )
     try:
-        connection.request("POST", "/switchover", json.dumps(request))
+        connection.request("POST", "/switchover", json.dumps(request), {"Authorization": login} if login else {})
         answer = connection.getresponse()
         return answer.status, answer.read().decode("utf-8", "replace")
     except http.client.HTTPException as error:

@@ -1,7 +1,12 @@
 ---
+- name: Reload systemd for Patroni's unit
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+  when: not ansible_check_mode
+
 # Patroni also reloads PostgreSQL.
 - name: Reload Patroni
   ansible.builtin.systemd_service:
-    name: patroni.service
+    name: "{{ resilience_patroni_unit }}"
     state: reloaded
   when: "'active' in __patroni_there.stdout_lines and not ansible_check_mode"

@@ -3,7 +3,7 @@
   ansible.builtin.shell:
     cmd: |
       test -e {{ (__patroni_data ~ '/global/pg_control') | quote }} && echo data
-      systemctl is-active patroni.service
+      systemctl is-active {{ resilience_patroni_unit | quote }}
       runuser --user=postgres -- psql -XAtq --dbname='dbname=postgres options=-csearch_path=pg_catalog' \
         --port={{ resilience_postgresql_port }} --command="SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
       true
@@ -28,3 +28,11 @@
         mode: "0640"
   notify: Reload Patroni
   no_log: "{{ resilience_secure_logging | bool }}"
+  when: not resilience_patroni_config
+
+- name: configure | Add the collection's settings to the configuration of an adopted Patroni
+  ansible.builtin.include_tasks:
+    file: adopted.yml
+    apply:
+      tags: [patroni_configure]
+  when: resilience_patroni_config | length > 0

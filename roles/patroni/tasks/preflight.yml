@@ -3,7 +3,7 @@
   fraiseql.resilience.require:
     that:
       - inventory_hostname in __patroni_members
-      - __patroni_etcd | length >= 3
+      - __patroni_etcd | length >= 3 or resilience_patroni_config | length > 0
     message: >-
       Patroni needs at least three etcd hosts in the group {{ resilience_etcd_group }}, and runs only on members. Given: this host
       {{ inventory_hostname }}, members {{ __patroni_members | join(', ') }}, etcd on {{ __patroni_etcd | join(', ') | default('no host', true) }}

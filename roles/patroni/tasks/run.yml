@@ -8,11 +8,13 @@
     name: "{{ __patroni_server_unit }}"
     enabled: false
     masked: true
+  # An adopted member keeps its units.
+  when: not resilience_patroni_config or 'data' not in __patroni_there.stdout_lines
 
 # The primary comes first: Patroni makes a running primary the leader.
 - name: run | Start and enable Patroni on the primary
   ansible.builtin.systemd_service: &running
-    name: patroni.service
+    name: "{{ resilience_patroni_unit }}"
     enabled: true
     state: started
   when: "'primary' in __patroni_there.stdout_lines"
@@ -21,7 +23,8 @@
   fraiseql.resilience.patroni:
     state: configured
     config: "{{ __patroni_shared }}"
-  when: "'primary' in __patroni_there.stdout_lines"
+  # In check mode, an adoption has not written the member's descriptor yet. Its plan names the changes.
+  when: "'primary' in __patroni_there.stdout_lines and not (ansible_check_mode and __resilience_adopting)"
 
 - name: run | Start and enable Patroni on the standbys
   ansible.builtin.systemd_service: *running

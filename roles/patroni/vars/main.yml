@@ -37,7 +37,8 @@ __patroni_parameters: >-
 # in separate templates into text.
 # failsafe_mode: if etcd fails, the primary continues as long as all members answer it.
 # primary_start_timeout: if the primary crashes, Patroni fails over at once and does not try to restart it.
-__patroni_shared: >-
+__patroni_shared: "{{ __patroni_shared_adopted if resilience_patroni_config else __patroni_shared_own }}"
+__patroni_shared_own: >-
   {{ {'ttl': patroni_ttl_seconds | int,
       'loop_wait': patroni_loop_wait_seconds | int,
       'retry_timeout': patroni_retry_timeout_seconds | int,
@@ -55,6 +56,12 @@ __patroni_login:
   password: "{{ resilience_replication_password }}"
   sslmode: verify-full
   sslrootcert: "{{ __patroni_tls }}/ca.crt"
+# How Patroni builds a standby.
+__patroni_pgbackrest:
+  command: /usr/bin/pgbackrest --stanza={{ resilience_stanza }} --type=standby --delta restore
+  keep_data: true
+  no_params: true
+__patroni_is_remote: "{{ resilience_region | string != __patroni_home }}"
 # The member's own configuration, /etc/patroni/config.yml.
 __patroni_own:
   scope: "{{ resilience_cluster }}"
@@ -101,11 +108,7 @@ __patroni_own:
       replication: "{{ __patroni_login }}"
       rewind: "{{ __patroni_login }}"
     create_replica_methods: [pgbackrest, basebackup]
-    pgbackrest:
-      command: >-
-        /usr/bin/pgbackrest --stanza={{ resilience_stanza }} --type=standby --delta restore
-      keep_data: true
-      no_params: true
+    pgbackrest: "{{ __patroni_pgbackrest }}"
     basebackup: [{checkpoint: fast}]
     recovery_conf:
       restore_command: "{{ __patroni_restore_command }}"
@@ -116,5 +119,43 @@ __patroni_own:
       log_directory: /var/log/postgresql
       log_filename: "postgresql-{{ __patroni_version }}-{{ resilience_postgresql_cluster_name }}.log"
   tags:
-    nofailover: "{{ resilience_region | string != __patroni_home }}"
-    nosync: "{{ resilience_region | string != __patroni_home }}"
+    nofailover: "{{ __patroni_is_remote }}"
+    nosync: "{{ __patroni_is_remote }}"
+# What tasks/adopted.yml has read. In check mode, an adoption has not written its record yet.
+__patroni_record: "{{ __patroni_read.stdout_lines[0] | b64decode | from_json if __patroni_read.stdout_lines[:1] | select else __postgresql_adopted }}"
+__patroni_is_new: "{{ __patroni_read.stdout_lines | length < 2 }}"
+# The operator's configuration. A new member gets the primary's, with its own name and address.
+__patroni_theirs: >-
+  {{ __patroni_read.stdout_lines[1] | b64decode | from_yaml if not __patroni_is_new else __patroni_record.patroni | combine({
+       'name': inventory_hostname,
+       'restapi': {'listen': '%s:%s' | format(patroni_listen_address, patroni_rest_port),
+                   'connect_address': '%s:%s' | format(__resilience_place, patroni_rest_port)},
+       'postgresql': {'listen': '*:%s' | format(resilience_postgresql_port),
+                      'connect_address': '%s:%s' | format(__resilience_place, resilience_postgresql_port)}}, recursive=true) }}
+__patroni_authorization: >-
+  {{ 'Basic ' ~ ('%(username)s:%(password)s' % __patroni_theirs.restapi.authentication) | b64encode
+     if __patroni_theirs.restapi.authentication | default(none) else '' }}
+# What Patroni must not set, because its values would override the collection's files. None removes a setting.
+__patroni_yielded: >-
+  {{ {'pg_hba': none, 'pg_ident': none,
+      'parameters': dict((__patroni_record.yielded + postgresql_settings | default({}) | list) | difference(__patroni_parameters) | sort | product([none]))} }}
+# The operator's timeouts and limits stay, unless the inventory sets a limit.
+__patroni_shared_adopted: >-
+  {%- set variables = {'max_replication_slots': 'postgresql_max_wal_senders', 'wal_keep_size': 'postgresql_wal_keep_size_mb'} -%}
+  {%- set limits = {} -%}
+  {%- for name, value in __patroni_parameters.items()
+      if variables[name] | default('postgresql_' ~ name) in hostvars[inventory_hostname] or name in postgresql_settings | default({}) -%}
+  {%- set _ = limits.update({name: value}) -%}
+  {%- endfor -%}
+  {{ {'synchronous_mode': resilience_protection != 'async' and (__patroni_record.synchronous_mode or true),
+      'slots': dict(__patroni_receivers | product([{'type': 'physical'}])),
+      'postgresql': __patroni_yielded | combine({'parameters': limits}, recursive=true)}
+     | combine({'synchronous_mode_strict': true} if resilience_protection == 'sync_strict' else {}) }}
+# Patroni uses bootstrap.dcs again if etcd has lost the cluster's state.
+__patroni_extended: >-
+  {{ __patroni_theirs | fraiseql.resilience.patroni_merged({
+       'bootstrap': {'dcs': {'postgresql': __patroni_yielded}},
+       'postgresql': __patroni_yielded | combine({
+         'create_replica_method': none, 'create_replica_methods': ['pgbackrest', 'basebackup'], 'pgbackrest': __patroni_pgbackrest,
+         'recovery_conf': {'restore_command': __patroni_restore_command}}),
+       'tags': {'nofailover': true, 'nosync': true} if __patroni_is_remote else {}}) }}

@@ -3,6 +3,7 @@
   fraiseql.resilience.shell_info:
     cmd: |
       pgbackrest version || exit
+      hostname -I | grep -q : && grep -qx 0 /proc/sys/net/ipv6/bindv6only && echo dual-stack
       runuser --user={{ pgbackrest_user | quote }} -- head --bytes=8 \
         {{ (pgbackrest_repo1_path ~ '/backup/' ~ resilience_stanza ~ '/backup.info') | quote }} 2>/dev/null |
         sed -n 's/^Salted__$/encrypted/p; s/^.backrest*$/plain/p'

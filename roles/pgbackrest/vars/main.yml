@@ -66,3 +66,6 @@ __pgbackrest_directories: >-
   {%- set _ = found.append({'dest': path, 'directory': true, 'owner': pgbackrest_user, 'group': pgbackrest_user, 'mode': '0750'}) -%}
   {%- endfor -%}
   {{ found }}
+# For pgBackRest, * means only IPv4. :: means both families, but fails on a host without IPv6.
+__pgbackrest_listen_address: >-
+  {{ '::' if pgbackrest_listen_address == '*' and 'dual-stack' in __pgbackrest_answer.stdout_lines | default([]) else pgbackrest_listen_address }}

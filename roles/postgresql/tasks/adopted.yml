@@ -1,6 +1,7 @@
 ---
 # Runs on new members, and on members of an adopted cluster. Sets: __postgresql_adopted, which is empty unless the cluster was adopted.
-# It has port, kept (the operator's values of managed settings) and hba; on a new member also settings and ident.
+# It has port, kept (the operator's values of managed settings) and hba; on a new member also settings and ident. With Patroni, it has scope
+# and synchronous_mode; on a new member also patroni, the primary's configuration.
 - name: adopted | Read what a new member inherits from an adopted cluster
   fraiseql.resilience.shell_info:
     cmd: test ! -e /etc/fraiseql-resilience/inheritance.json || cat /etc/fraiseql-resilience/inheritance.json
@@ -15,6 +16,15 @@
     - "'adopted' not in __postgresql_there.stdout_lines and not __resilience_adopting"
     # The first host that answers is enough.
     - ansible_loop.first or __postgresql_inherited.unreachable | default(false)
+
+- name: adopted | Check that a host has answered whether the cluster was adopted
+  fraiseql.resilience.require:
+    that: __postgresql_inherited.results | selectattr('rc', 'defined') | length > 0
+    message: >-
+      {{ __postgresql_keepers | join(', ') }} did not answer. If {{ resilience_cluster }} was adopted, the new member {{ inventory_hostname }}
+      needs your settings and rules from one of these hosts
+    next_step: start an observer or the repository host, and run this command again
+  when: __postgresql_inherited.results | default([]) | selectattr('unreachable', 'defined') | length > 0
 
 # Root does not read pg_hba.conf, because the user postgres could replace it with a link.
 - name: adopted | Read the operator's settings and lines in pg_hba.conf

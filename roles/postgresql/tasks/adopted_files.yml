@@ -30,9 +30,10 @@
 - name: adopted_files | Make postgresql.conf read the collection's files last
   fraiseql.resilience.owned_files:
     files:
-      - {dest: "{{ __postgresql_config }}/postgresql.conf", state: block, content: "{{ __postgresql_includes | b64encode }}"}
+      - {dest: "{{ __postgresql_main_file }}", state: block, content: "{{ __postgresql_includes | b64encode }}"}
   vars:
     __postgresql_includes: |
       include_if_exists = 'conf.d/replication.conf'
       include_if_exists = 'conf.d/resilience.conf'
   notify: Reload PostgreSQL
+  when: not (ansible_check_mode and __postgresql_to_make | bool)

@@ -30,7 +30,7 @@
         that: __postgresql_blocking | length == 0
         message: >-
           The adoption of {{ resilience_cluster }} waits for a restart of {{ inventory_hostname }}, because of
-          {{ __postgresql_blocking | join(', ') }}. Clients cannot write for some seconds while the primary restarts
+          {{ __postgresql_blocking | join(', ') }}. Clients cannot write for about {{ __resilience_adoption.restart_seconds }} s while the primary restarts
         next_step: run this command again with -e postgresql_restart_allowed=true -e postgresql_restart_primary_allowed=true
         changed: true
       vars:

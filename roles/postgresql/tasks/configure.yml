@@ -6,7 +6,7 @@
       test -e {{ (__postgresql_data ~ '/global/pg_control') | quote }} && echo data
       test -e {{ (__postgresql_config ~ '/postgresql.conf') | quote }} && echo config
       test -e {{ __postgresql_half_made | quote }} && echo half-made
-      test -e /etc/patroni/config.yml && echo managed
+      test -e {{ __postgresql_patroni_config | quote }} && echo managed
       test -e /etc/fraiseql-resilience/member.json && echo member
       test -e /etc/fraiseql-resilience/adopted.json && echo adopted
       for place in {{ __postgresql_places | map('quote') | join(' ') }}; do
@@ -25,7 +25,7 @@
   fraiseql.resilience.require:
     that: resilience_ha_engine == 'patroni' or 'managed' not in __postgresql_there.stdout_lines
     message: >-
-      Patroni manages {{ inventory_hostname }} (/etc/patroni/config.yml exists), but resilience_ha_engine is
+      Patroni manages {{ inventory_hostname }} ({{ __postgresql_patroni_config }} exists), but resilience_ha_engine is
       {{ resilience_ha_engine }}
     next_step: set resilience_ha_engine to patroni, or remove Patroni from the cluster as README.md of role patroni describes
 
@@ -97,6 +97,11 @@
             [{'dest': __postgresql_data, 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0700'}]) }}
   when: __postgresql_to_make | bool
 
+- name: configure | Show where the new member gets its configuration
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }}: {{ __postgresql_config }}/ changes, because pg_createcluster creates it"
+  when: ansible_diff_mode and __postgresql_to_make | bool
+
 # Creates the configuration and, if the cluster begins on this member, its data. Other members get their data later, from the repository.
 # After an interrupted run, the task deletes only files of that run, and only if no server ever ran on them: PostgreSQL writes
 # postmaster.opts at its first start.
@@ -159,7 +164,7 @@
     file: adopted_files.yml
     apply:
       tags: [postgresql_configure]
-  when: __postgresql_adopted | default({}) | length > 0 and not (ansible_check_mode and __postgresql_to_make | bool)
+  when: __postgresql_adopted | default({}) | length > 0
 
 # A member with data serves clients, so a temporary server tries the files first. A new member has nothing to lose.
 - name: configure | Write conf.d/resilience.conf and pg_hba.conf after a temporary PostgreSQL has tried them
@@ -179,7 +184,6 @@
         mode: "0640"
         validate: "{{ __postgresql_try | replace('NAME', 'pg_hba.conf') if 'data' in __postgresql_there.stdout_lines else none }}"
   notify: Reload PostgreSQL
-  when: not (ansible_check_mode and __postgresql_to_make | bool)
 
 # Add a block instead of replacing the file, because the site may have maps of its own. PostgreSQL 15 has no include in pg_ident.conf.
 - name: configure | Map Linux users to the collection's PostgreSQL roles in pg_ident.conf

@@ -1,5 +1,16 @@
 ---
 # Restarts the member __postgresql_restarted, and waits until all standbys stream again. All members of the play run these tasks.
+# Otherwise, PostgreSQL writes all changed pages while it accepts no client.
+- name: restart_member | Take a checkpoint on the member, so that it stops quickly
+  ansible.builtin.command:
+    argv: "{{ __postgresql_ask[:4] + [postgresql_start_timeout_seconds | string] + __postgresql_ask[5:] + ['--command=CHECKPOINT'] }}"
+    chdir: /
+  register: __postgresql_checkpoint
+  changed_when: false
+  # 124: the checkpoint takes longer, and the restart completes it.
+  failed_when: __postgresql_checkpoint.rc not in [0, 124]
+  when: inventory_hostname == __postgresql_restarted
+
 - name: restart_member | Restart PostgreSQL on the member through Patroni
   fraiseql.resilience.patroni:
     state: restarted

@@ -55,7 +55,7 @@ __postgresql_settings_refused: >-
   {%- endfor -%}
   {{ found }}
 # The unit that starts, stops and reloads PostgreSQL.
-__postgresql_unit: "{{ 'patroni.service' if 'managed' in __postgresql_there.stdout_lines else __postgresql_server_unit }}"
+__postgresql_unit: "{{ resilience_patroni_unit if 'managed' in __postgresql_there.stdout_lines else __postgresql_server_unit }}"
 __postgresql_packages:
   - "postgresql-{{ __postgresql_version }}"
   - "postgresql-client-{{ __postgresql_version }}"
@@ -248,3 +248,6 @@ __postgresql_earlier_archive: >-
 # In check mode, the tasks that configure and start PostgreSQL need a host on which it is installed.
 __postgresql_uninstalled: >-
   {{ ansible_check_mode and __resilience_apt | default({}) is changed and inventory_hostname not in __resilience_adoption.members | default([]) }}
+__postgresql_patroni_config: "{{ resilience_patroni_config or '/etc/patroni/config.yml' }}"
+# Patroni renames postgresql.conf when it first starts PostgreSQL, and then writes its own.
+__postgresql_main_file: "{{ __postgresql_config }}/postgresql{{ '.base' if 'managed' in __postgresql_there.stdout_lines else '' }}.conf"

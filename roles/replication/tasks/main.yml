@@ -2,15 +2,14 @@
 - name: Read whether the member is configured and has data
   ansible.builtin.import_tasks: preflight.yml
   tags: [replication_configure, replication_run]
-# In check mode, the following tasks need a host that already has PostgreSQL.
 - name: Configure replication on the member
   ansible.builtin.import_tasks: configure.yml
-  when: not ansible_check_mode or 'config' in __replication_there.stdout_lines
   tags: [replication_configure]
 - name: Create replication slots on a member with data
   ansible.builtin.import_tasks: slots.yml
   when: "'data' in __replication_there.stdout_lines"
   tags: [replication_configure]
+# In check mode, this needs a host that already has PostgreSQL.
 - name: Build a standby on a member without data
   ansible.builtin.import_tasks: standby.yml
   when: not ansible_check_mode or 'config' in __replication_there.stdout_lines

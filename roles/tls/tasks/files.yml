@@ -12,6 +12,12 @@
     group: root
     mode: "0755"
 
+- name: files | Show which files of the host's certificate change
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }}: {{ tls_directory }}/{{ item }} changes"
+  loop: "{{ __tls_expected | difference(__tls_there.stdout_lines) | map('split') | map('last') | intersect(__tls_files | map(attribute='name')) | sort }}"
+  when: ansible_diff_mode
+
 - name: files | Install the host's certificate and key, and the CA certificate
   ansible.builtin.copy:
     src: "{{ item.src }}"

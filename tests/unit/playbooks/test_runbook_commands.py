@@ -68,7 +68,6 @@ class Typed:
         """
         places = {
             "/var/lib/fraiseql-resilience": f"{self.folder}/{host}{'' if host == 'repositories' else '.host'}",
-            "/var/lib/postgresql/$VERSION": str(self.folder),
             "/var/lib/postgresql/": f"{self.folder}/",
             "/etc/pgbackrest.conf": f"{self.folder}/{host}.conf",
             "/usr/local/lib/fraiseql-resilience/restore_wal.py": self.restore_wal(host),

@@ -16,14 +16,14 @@ SERVER: Facts = {
     "primary": False, "system_id": "7", "lsn": "0/10", "streams": True, "port": 5432, "slot": "", "slots": [],
     "synchronous": "", "handed_over": False, "archives": True, "checksums": True, "uses_pgbackrest": False,
     "kept": {"max_slot_wal_keep_size": "-1"}, "replaced": [], "overriding": [], "blocking": [], "settings": {},
-    "limits_slots": False, "adopted": False, "hba": "", "ident": [],
+    "limits_slots": False, "adopted": False, "hba": "", "ident": [], "restart_seconds": 3,
 }  # fmt: skip
 
 
 def planned(
     a: Facts | None = None, b: Facts | None = None, repo: Facts | None = None, standing: str = "foreign"
 ) -> Plan:
-    host = {"standing": standing, "obstacles": [], "stanza": False}
+    host = {"standing": standing, "obstacles": [], "stanza": False, "pgbackrest": "pgBackRest 2.55.1"}
     hosts = {
         "a": {**host, "server": {**SERVER, "primary": True, **(a or {})}},
         "b": {**host, "server": {**SERVER, **(b or {})}},
@@ -42,6 +42,7 @@ REFUSED = {
     "wait for 2 standbys, but for 1": planned(a={"synchronous": "FIRST 2 (x, y)"}),
     "belongs to another cluster": planned(repo={"repository": {"system_id": "8", "backups": 1}}),
     "does not have its stanza": planned(a={"uses_pgbackrest": True}),
+    "repo has pgBackRest 2.45": planned(repo={"pgbackrest": "pgBackRest 2.45"}),
     "repo: its own reason": planned(repo={"obstacles": ["its own reason"]}),
     "no member has a PostgreSQL cluster": plan({"a": {"standing": "foreign", "obstacles": []}}, {}),
 }

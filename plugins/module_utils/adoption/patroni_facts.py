@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads a Patroni that the collection did not set up."""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import dataclasses
+import json
+import re
+import typing as t
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import Wanted
+from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.patroni_rules import Patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import USER, Api
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
+
+ANSWER_SECONDS = 30.0
+#: Patroni's package depends on this library. Root does not read the file, because the user postgres may own it.
+AS_JSON = "import json, sys, yaml; print(json.dumps(dict(yaml.safe_load(open(sys.argv[1]))), default=str))"
+
+
+def read(wanted: Wanted, run: Runner) -> Patroni | None:
+    """The Patroni that runs the member's server, or the host's only one. None if there is no such Patroni."""
+    argv = ["systemctl", "show", "--property=Id,MainPID,ExecStart", "patroni*.service"]
+    units = run(argv, timeout=ANSWER_SECONDS, check=False).stdout.split("\n\n")
+    running = [_of_unit(unit, run) for unit in units if re.search(r"(?m)^MainPID=[1-9]", unit)]
+    own = [one for one in running if one.part("postgresql").get("data_dir", "").rstrip("/") == wanted.data_dir]
+    if not own and len(running) != 1:
+        return None
+    patroni = (own or running)[0]
+    with contextlib.suppress(UnknownError):
+        dynamic = api(patroni, wanted.patroni["address"]).get("config", ANSWER_SECONDS)
+        return dataclasses.replace(patroni, dynamic=dynamic if isinstance(dynamic, dict) else None)
+    return patroni
+
+
+def api(patroni: Patroni, address: str) -> Api:
+    """The REST API with the operator's password."""
+    user = patroni.part("restapi").get("authentication") or {}
+    login = base64.b64encode(f"{user.get('username')}:{user.get('password')}".encode()).decode()
+    access = {"port": patroni.port, "plain": True, "login": f"Basic {login}" if user else ""}
+    return Api({"name": patroni.config.get("name"), "address": address, "unit": patroni.unit, "patroni": access})
+
+
+def _of_unit(shown: str, run: Runner) -> Patroni:
+    [unit] = re.findall(r"(?m)^Id=(.*)$", shown)
+    path = "".join(re.findall(r"argv\[\]=\S.* (\S+) ; ignore_errors", shown)[:1])
+    done = run(["/usr/bin/python3", "-Ic", AS_JSON, path], timeout=ANSWER_SECONDS, user=USER, check=False)
+    config: dict[str, t.Any] = json.loads(done.stdout) if done.rc == 0 else {}
+    return Patroni(unit, path, config)
