@@ -12,6 +12,8 @@
     make chaos RECORD=1                            write results to docs/chaos.json, and skip points that have passed;
                                                    several labs, each with --lab, share the points
 
+The hosts end a killed configure by themselves, so it is checked without a second run. The next point's run follows it.
+
 An undisturbed run finds the tasks. The lab must be up and healthy, and is healthy again afterwards.
 """
 
@@ -63,7 +65,7 @@ class Operation:
     ``keeps``: which acknowledged rows must exist afterwards. ``all``: all of them. ``before``: those from before the
     preparation, because the operation returns to a target. ``since``: those from after the preparation, because it
     causes a loss itself. ``ended``: the message of a second run if the operation is already complete.
-    ``left``: what is wrong after the kill, before the second run.
+    ``left``: for an operation that needs no second run, what is wrong after the kill.
     """
 
     before: t.Callable[[Bench], list[str]]
@@ -128,10 +130,8 @@ def other_setting(bench: Bench) -> list[str]:
     """Each second round leads back to the lab's own settings."""
     usual = bench.lab.value(bench.lab.primary, "SHOW work_mem") == "4MB"
     settings = {"work_mem": "5MB"} if usual else {}
-    return [
-        "-e",
-        json.dumps({"postgresql_settings": settings, "resilience_configure_deadline_seconds": DEADLINE_SECONDS}),
-    ]
+    timing = {"resilience_configure_deadline_seconds": DEADLINE_SECONDS, "resilience_probe_interval_seconds": 0.2}
+    return ["-e", json.dumps({"postgresql_settings": settings, **timing})]
 
 
 def between_configurations(lab: Lab) -> list[str]:
@@ -142,6 +142,8 @@ def between_configurations(lab: Lab) -> list[str]:
 
     if not eventually(lambda: not on_trial(), seconds=RUN_SECONDS):
         return [f"{', '.join(on_trial())} neither kept nor undid the change"]
+    # The probe of a killed run writes until the next run, or until its own deadline.
+    lab.said("observer", "systemctl stop 'resilience-probe@*'")
     used = {name: lab.value(name, "SHOW work_mem") for name in lab.members}
     return [f"the members have different settings: {used}"] if len({*used.values()}) > 1 else []
 
@@ -254,15 +256,15 @@ def at_moments(bench: Bench, name: str, undisturbed: Round, wanted: int, keep: b
 
 
 def disturbed(bench: Bench, name: str, kill: Kill) -> Round:
-    """Run an operation. If it was killed, run it again."""
+    """Run an operation. If it was killed and needs a second run, run it again."""
     operation = OPERATIONS[name]
-    with Witness(bench.lab, bench.gateway()) as witness:
+    with Witness(bench.lab, bench.gateway(), interval=0.1 if operation.left else 0.01) as witness:
         asked_at = time.monotonic()
         options = operation.before(bench)
         prepared_at = time.monotonic()
         tasks, seconds, last = killed(bench, name, kill, options)
         left = operation.left(bench.lab) if operation.left else []
-        if kill:
+        if kill and not operation.left:
             run_again(bench, name, options)
         operation.after(bench)
         witness.await_acks(50)
@@ -311,6 +313,8 @@ def killed(bench: Bench, name: str, kill: Kill, options: list[str]) -> tuple[lis
     if not kill:
         demand_done(name, said, process.returncode != 0)
     tasks = points.read_tasks(counted) if counted.exists() else []
+    if kill.after_task and process.returncode > 0:
+        demand_done(name, said, failed=True)
     return tasks, seconds, (re.findall(r"^TASK \[(.+)\]", said, re.MULTILINE) or ["before its first task"])[-1]
 
 
