@@ -135,6 +135,8 @@ def jump_host_and_aliases(site: Site) -> None:
 
 def ipv6(site: Site) -> None:
     assert site.sql(NEW, "SELECT DISTINCT family(client_addr) FROM pg_stat_replication") == "6"
+    # No packet to the lab's range can leave this machine.
+    assert subprocess.check_output(["ip", "-6", "route", "show", "2001:2::/48"], text=True).startswith("unreachable")
 
 
 def su(site: Site) -> None:

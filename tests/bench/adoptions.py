@@ -6,16 +6,30 @@
 from __future__ import annotations
 
 import verdicts
-from hand_made import CLUSTERS
+from adopted_cases import CASES
 from rounds import TOP, Bench, RoundFailed, Samples
+from test_adoption_refused import CASES as REFUSED
 
-FIGURES = ("adoption_failed_transactions", "adopted_changed_by_check")
+SUMS = ("adoption_failed_transactions", "adopted_changed_by_check", "check_surprises")
+WORKS = "test_the_playbooks_work_and_a_second_site_changes_nothing"
 
 
 def recorded(_bench: Bench) -> Samples:
-    """The sum over all hand-made clusters."""
-    rows = [row for row in verdicts.read(TOP / verdicts.PLACE) if "test_adoption.py" in row["test"]]
-    found = {name: [int(row[name][0]) for row in rows if name in row] for name in FIGURES}
-    if any(len(numbers) != len(CLUSTERS) for numbers in found.values()):
-        raise RoundFailed("not every hand-made cluster was adopted: run make acceptance ONLY=test_adoption")
-    return {name: sum(numbers) for name, numbers in found.items()}
+    """The sums over all clusters. An adopted case counts only if the playbooks work on its cluster."""
+    rows = [row for row in verdicts.read(TOP / verdicts.PLACE) if "/test_adoption" in row["test"]]
+    found = {name: [float(row[name][0]) for row in rows if name in row] for name in (*SUMS, "adoption_outage_error")}
+    if any(len(found[name]) != len(CASES) for name in SUMS) or not found["adoption_outage_error"]:
+        raise RoundFailed("not every cluster was adopted: run make acceptance ONLY=test_adoption")
+    passed = {row["test"].rpartition("::")[2] for row in rows if row["verdict"] == "passed"}
+    held = {case for row in rows for case in row.get("cases", [])}
+    adopted = [case for name in CASES if f"{WORKS}[{name}]" in passed for case in CASES[name] if case.__name__ in held]
+    refused = [name for name in REFUSED if f"test_the_adoption_is_refused_and_nothing_changes[{name}]" in passed]
+    return {
+        **{name: sum(found[name]) for name in SUMS},
+        "adoption_outage_error": max(found["adoption_outage_error"]),
+        "foreign_cases_handled": len(adopted) + len(refused),
+    }
+
+
+def total(_bench: Bench) -> Samples:
+    return {"foreign_cases_handled": sum(map(len, CASES.values())) + len(REFUSED)}

@@ -96,7 +96,7 @@ MEASUREMENTS = {
     "region_lost": Measurement(ours=rounds.region_lost, rounds=10),
     "region_diverged": Measurement(ours=rounds.region_diverged, rounds=3),
     "bad_changes": Measurement(ours=bad_changes.survived, reference=bad_changes.total, rounds=1, here=True),
-    "adoption": Measurement(ours=adoptions.recorded, rounds=1, here=True),
+    "adoption": Measurement(ours=adoptions.recorded, reference=adoptions.total, rounds=1, here=True),
     "configure": Measurement(ours=bad_changes.without_a_change, rounds=3),
     "passwords": Measurement(ours=rounds.passwords, rounds=3),
     "controls": Measurement(ours=rounds.controls, rounds=10),

@@ -15,6 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.steps import Adoption
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.restore import forget_overrides
 from ansible_collections.fraiseql.resilience.plugins.modules import adoption, adoption_info
 
@@ -81,3 +82,11 @@ def test_a_backup_from_before_the_adoption_brings_no_override_back(tmp_path: Pat
     record.write_text(json.dumps({"managed": ["synchronous_standby_names"]}))
     forget_overrides(tmp_path, record)
     assert settings.read_text() == "work_mem = '9MB'\n"
+
+
+def test_the_originals_stay_while_a_file_differs_from_them(host: Host) -> None:
+    assert act(host, "begun") and act(host, "restored")
+    host.at("/etc/new").write_text("written again")
+    with pytest.raises(RefusedError, match="/etc/new"):
+        act(host, "forgotten")
+    assert originals.read(host) is not None

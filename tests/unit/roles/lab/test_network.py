@@ -19,10 +19,11 @@ RANGE = "198.18.0.0/15"
 
 # Both programs keep their state in files under $STATE, and record each change in $STATE/log.
 IP = """#!/bin/sh
-case "$2" in
-show) [ ! -e "$STATE/route" ] || echo "unreachable 198.18.0.0/15 metric 4000000" ;;
-add) touch "$STATE/route"; echo "route add" >>"$STATE/log" ;;
-del) rm "$STATE/route"; echo "route del" >>"$STATE/log" ;;
+route=route${1#-4}
+case "$3" in
+show) [ ! -e "$STATE/$route" ] || echo "unreachable $5 metric 4000000" ;;
+add) touch "$STATE/$route"; echo "$route add" >>"$STATE/log" ;;
+del) rm "$STATE/$route"; echo "$route del" >>"$STATE/log" ;;
 esac
 """
 PODMAN = """#!/bin/bash
@@ -50,9 +51,9 @@ class Machine:
             (folder / name).write_text(text, encoding="utf-8")
             (folder / name).chmod(0o755)
 
-    def run(self, verb: str, lab: str = "one", subnet: str = "198.18.0.0/16") -> list[str]:
+    def run(self, verb: str, lab: str = "one", subnet: str = "198.18.0.0/16", ipv6: str = "") -> list[str]:
         environment = {"PATH": f"{self.folder}:/usr/bin:/bin", "STATE": str(self.folder)}
-        command = ["bash", str(SCRIPT), verb, lab, subnet, RANGE]
+        command = ["bash", str(SCRIPT), verb, lab, subnet, RANGE, ipv6]
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
         return done.stdout.splitlines()
 
@@ -75,6 +76,15 @@ def test_the_route_is_added_first_and_removed_last(machine: Machine) -> None:
     machine.run("up")
     machine.run("down")
     assert machine.log == ["route add", "network add one", "network del one", "route del"]
+
+
+def test_ipv6_has_its_own_route_while_a_network_needs_it(machine: Machine) -> None:
+    machine.run("up", ipv6="2001:2:0:1200::")
+    machine.foreign("other", "2001:2:0:13a0::/64")
+    machine.run("down")
+    assert machine.log == ["route add", "route-6 add", "network add one", "network del one", "route del"]
+    (machine.folder / "networks" / "other").unlink()
+    assert machine.run("down") == ["route: 2001:2::/48"]
 
 
 def test_a_second_run_changes_nothing(machine: Machine) -> None:
