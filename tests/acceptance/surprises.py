@@ -10,7 +10,7 @@ import typing as t
 from dataclasses import dataclass
 
 #: A file without a diff, or a whole directory.
-NAMED = re.compile(r"(\S+): (/\S+) changes")
+NAMED = re.compile(r"([\w.-]+): (/\S+) changes")
 #: The files of Linux users and groups. The plan shows the task that changes them.
 ACCOUNTS = re.compile(r"/etc/(passwd|group|shadow|gshadow|subuid|subgid)-?")
 #: The collection's own lists of the files that it has written.
@@ -35,7 +35,7 @@ def announced(plan: str) -> dict[tuple[str, str], list[str]]:
     lines: list[str] = []
     for line in plan.splitlines():
         if line.startswith("+++ after: "):
-            lines = diffs.setdefault(line.removeprefix("+++ after: "), [])
+            lines = diffs.setdefault(line.removeprefix("+++ after: ").replace("//", "/"), [])
         elif line.startswith("+"):
             lines.append(line[1:])
         elif host := re.match(r"changed: \[([^] ]+)", line):
