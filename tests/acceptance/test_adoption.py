@@ -129,12 +129,15 @@ def test_backups_begin_after_a_restart_if_archive_mode_was_off(site: Site, recor
     assert not site.lab.on(PRIMARY).file("/var/lib/fraiseql-resilience-adoption/unfinished").exists
 
 
-def test_the_playbooks_work_and_a_second_site_changes_nothing(site: Site) -> None:
+def test_the_playbooks_work(site: Site) -> None:
     for playbook in ("backup", "verify", "switchover"):
         site.succeed(playbook, "-e resilience_candidate=pg-a2")
     assert site.ask("SELECT pg_is_in_recovery()")["pg-a2"] == "f"
     assert site.lab.client("CREATE TABLE resilience.later ()", **site.cluster.client("pg-a2")).error == ""
     assert "Clients can write: yes" in site.succeed("status")
+
+
+def test_a_second_site_changes_nothing(site: Site) -> None:
     assert set(re.findall(r"changed=(\d+)", site.succeed("site"))) == {"0"}
 
 

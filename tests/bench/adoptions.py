@@ -11,7 +11,7 @@ from rounds import TOP, Bench, RoundFailed, Samples
 from test_adoption_refused import CASES as REFUSED
 
 SUMS = ("adoption_failed_transactions", "adopted_changed_by_check", "check_surprises")
-WORKS = "test_the_playbooks_work_and_a_second_site_changes_nothing"
+WORKS = ("test_the_playbooks_work", "test_a_second_site_changes_nothing")
 
 
 def recorded(_bench: Bench) -> Samples:
@@ -22,7 +22,8 @@ def recorded(_bench: Bench) -> Samples:
         raise RoundFailed("not every cluster was adopted: run make acceptance ONLY=test_adoption")
     passed = {row["test"].rpartition("::")[2] for row in rows if row["verdict"] == "passed"}
     held = {case for row in rows for case in row.get("cases", [])}
-    adopted = [case for name in CASES if f"{WORKS}[{name}]" in passed for case in CASES[name] if case.__name__ in held]
+    working = [name for name in CASES if passed >= {f"{test}[{name}]" for test in WORKS}]
+    adopted = [case for name in working for case in CASES[name] if case.__name__ in held]
     refused = [name for name in REFUSED if f"test_the_adoption_is_refused_and_nothing_changes[{name}]" in passed]
     return {
         **{name: sum(found[name]) for name in SUMS},

@@ -94,7 +94,7 @@ def _described(member: member_rules.Member, wanted: Wanted) -> Facts:
 def _of_patroni(patroni: Patroni, member: member_rules.Member, wanted: Wanted) -> Facts:
     mode = (patroni.dynamic or {}).get("synchronous_mode", False)
     return {
-        "patroni": patroni.config,
+        "patroni": patroni_rules.inherited(patroni, wanted),
         "of_patroni": {
             "scope": str(patroni.config.get("scope")), "synchronous_mode": "quorum" if mode == "quorum" else False,
             "yielded": sorted(patroni_rules.YIELDED),

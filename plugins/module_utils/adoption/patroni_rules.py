@@ -15,6 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.membe
     Wanted,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_rules import PLAIN_PATH
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import merged
 
 Config = t.Mapping[str, t.Any]
 #: Patroni always sets these itself.
@@ -96,6 +97,17 @@ def _of_state(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
         yield f"Patroni is paused. Run patronictl --config-file {patroni.path} resume"
     elif patroni.dynamic.get("standby_cluster"):
         yield "this is a standby cluster of Patroni. Adopt the cluster that has the primary"
+
+
+def inherited(patroni: Patroni, wanted: Wanted) -> dict[str, t.Any]:
+    """The configuration for new members: without what names this member, and without what the role patroni sets."""
+    addresses = dict.fromkeys(("listen", "connect_address"))
+    replaced = ("pg_hba", "pg_ident", "create_replica_method", "create_replica_methods", "pgbackrest", "recovery_conf")
+    parameters = dict.fromkeys((*YIELDED, *wanted.settings))
+    postgresql = {**addresses, **dict.fromkeys(replaced), "parameters": parameters}
+    return merged(
+        patroni.config, {"name": None, "tags": None, "bootstrap": None, "restapi": addresses, "postgresql": postgresql}
+    )
 
 
 def written(member: Member, config_dir: str) -> list[str]:

@@ -56,6 +56,16 @@ def test_each_refusal_has_one_reason(words: str) -> None:
     assert words in only
 
 
+def test_new_members_inherit_the_same_from_each_member_before_and_after_the_adoption() -> None:
+    wanted = Wanted(FOLDER, "/data", 5432, "orders", [], "resilience")
+    other = {"name": "b", "restapi": {"listen": "b:8008"}, "postgresql": {"pg_hba": ["x"], "parameters": {"ssl": "on"}}}
+    first, second = (
+        patroni_rules.inherited(dataclasses.replace(RUNNING, config=merged(CONFIG, change)), wanted)
+        for change in ({}, other)
+    )
+    assert first == second and "etcd3" in first
+
+
 def test_the_undo_restores_what_the_adoption_changed_and_keeps_later_changes() -> None:
     before = {"ttl": 30, "postgresql": {"pg_hba": ["x"], "parameters": {"ssl": "on", "work_mem": "1MB"}}}
     adoption = {
