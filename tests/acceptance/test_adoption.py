@@ -33,6 +33,9 @@ SELECT current_setting(name)
   FROM unnest('{max_connections,shared_buffers,wal_level,work_mem,random_page_cost}'::text[]) AS name
 """
 RESTARTING = "-e postgresql_restart_allowed=true -e postgresql_restart_primary_allowed=true"
+LEFT_BY_THE_UNDO = re.compile("after the undo of an adoption")
+#: A promoted member keeps its settings as a standby, and Patroni keeps the slot of a removed member for 30 minutes.
+LEFT_BY_PATRONI = re.compile(r"^(# recovery|recovery_target|restore_command|primary_conninfo|primary_slot_name|pg_b1$)")
 Record = t.Callable[[str, object], None]
 
 
@@ -180,12 +183,14 @@ def test_the_undo_restores_the_original_configuration(site: Site) -> None:
     assert (writer.failed(), site.lost(writer)) == (0, set())
     site.cluster.await_standbys(site.lab)
 
+    expected = LEFT_BY_PATRONI if isinstance(site.cluster, patroni_made.PatroniCluster) else LEFT_BY_THE_UNDO
+
     def differing() -> set[tuple[str, str]]:
         lines = {
             host: {*text.splitlines()} ^ {*site.original[host].splitlines()}
             for host, text in site.configuration().items()
         }
-        return {(host, line) for host in lines for line in lines[host] if "after the undo of an adoption" not in line}
+        return {(host, line) for host in lines for line in lines[host] if not expected.search(line)}
 
     assert eventually(lambda: not differing(), seconds=120), differing()
     assert "resilience_adopt" in site.run("site").stdout
