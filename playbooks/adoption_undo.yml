@@ -49,6 +49,17 @@
         cluster: "{{ resilience_cluster }}"
       register: forgotten
 
+- name: Remove the operator's settings from the observers
+  hosts: "resilience_observers_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  tasks:
+    - name: Remove what new members would inherit
+      fraiseql.resilience.owned_files:
+        files:
+          - {dest: /etc/fraiseql-resilience/inheritance.json, state: absent}
+      # The file may contain Patroni's passwords.
+      diff: false
+
 - name: Sign the evidence of the undo
   hosts: localhost
   gather_facts: false

@@ -57,7 +57,7 @@ options:
       patroni:
         description: >-
           The member's C(name) and C(address), the C(engine), and for Patroni its C(unit), its file C(config), and the
-          C(port) of its REST API.
+          C(port) of its REST API. C(members) are the names of all members.
         type: dict
         required: true
 """

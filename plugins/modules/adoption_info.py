@@ -68,7 +68,8 @@ EXAMPLES = r"""
       stanza: orders
       roles: [resilience_probe, resilience_monitor, resilience_replicator]
       database: resilience
-      patroni: {name: pg-a1, address: pg-a1, engine: manual, unit: patroni.service, config: "", port: 8009}
+      patroni:
+        {name: pg-a1, address: pg-a1, engine: manual, unit: patroni.service, config: "", port: 8009, members: [pg-a1]}
   no_log: true
 """
 

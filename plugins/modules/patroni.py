@@ -119,6 +119,9 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         return {"changed": True, "events": said["events"]}
     scope, config = member["patroni"].get("scope", member["cluster"]), member["patroni"].get("config", patroni.CONFIG)
     if state == "forgotten":
+        # The role patroni writes this configuration again, unless it is the operator's.
+        if "config" in member["patroni"]:
+            patroni.keep_dynamic(scope, member["data_dir"], run=run, config=config)
         patroni.forget(scope, given["timeout"], run=run, config=config)
         return {"changed": True}
     if state == "paused":

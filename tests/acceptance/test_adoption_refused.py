@@ -24,8 +24,9 @@ systemd-run --unit=patroni-other sh /run/patroni /run/patroni.yml
 OLDER = "printf '%s\\n' '#!/bin/sh' 'echo pgBackRest 2.45' | install /dev/stdin /usr/local/bin/pgbackrest"
 OTHER_STANZA = """
 pg_createcluster $V other -p 5450 -d /srv/data --start -o archive_mode=on
-install -d -o postgres /srv/other /etc/pgbackrest
-printf '%s\\n' '[global]' repo1-path=/srv/other '[lab]' pg1-port=5450 pg1-path=/srv/data >/etc/pgbackrest/pgbackrest.conf
+install -d -o postgres /srv/other
+cp -p /etc/pgbackrest.conf /run/
+printf '%s\\n' '[global]' repo1-path=/srv/other '[lab]' pg1-port=5450 pg1-path=/srv/data >/etc/pgbackrest.conf
 runuser -u postgres -- pgbackrest --stanza=lab stanza-create
 """
 
@@ -64,7 +65,8 @@ CASES = {
     "patroni_with_consul": Case("state in Consul", "pg-a2", PATRONI, "systemctl stop patroni-other"),
     "two_versions_of_pgbackrest": Case("repo-a has pgBackRest 2.45", "repo-a", OLDER, "rm /usr/local/bin/pgbackrest"),
     "repository_of_another_cluster": Case(
-        "the stanza on repo-a belongs to another cluster", "repo-a", OTHER_STANZA, "rm -r /etc/pgbackrest",
+        "the stanza on repo-a belongs to another cluster", "repo-a", OTHER_STANZA,
+        "mv /run/pgbackrest.conf /etc/",
         {"pgbackrest_repo1_path": "/srv/other", "pgbackrest_repo1_encrypted": False},
     ),
     "two_primaries": Case("pg-a1 and pg-b1 accept writes", "pg-b1", f"{PSQL} -c 'SELECT pg_promote()'"),

@@ -62,13 +62,15 @@ def of_member(host: Host, wanted: Wanted, certificates: Certificates, run: Runne
             member_facts.demand_manageable(host, server, wanted, by_patroni=patroni is not None)
         member = member_facts.read(member_facts.local_server(wanted.config_dir, server.port, run), certificates)
         described = _described(member, wanted) | member_facts.own_rules(wanted.config_dir)
-        described |= _of_patroni(patroni, member, wanted) if patroni else {}
     except ResilienceError as error:
         # The playbook site must still be able to start a member that the collection manages, or has created.
         kept = originals.read(host)
         return facts | {"obstacles": [] if now == "ours" or (kept and not kept.config_dir) else [error.message]}
     facts["obstacles"] += member_rules.obstacles(member, wanted) if now == "foreign" else []
+    facts["obstacles"] += patroni_rules.of_limits(member, wanted) if now == "foreign" and patroni else []
     recorded = json.loads(host.text(ADOPTED) or "{}")
+    if patroni:
+        described |= _of_patroni(patroni, member, wanted, recorded)
     return facts | {"server": described | {"adopted": bool(recorded), "kept": recorded.get("kept", described["kept"])}}
 
 
@@ -91,14 +93,17 @@ def _described(member: member_rules.Member, wanted: Wanted) -> Facts:
     }  # fmt: skip
 
 
-def _of_patroni(patroni: Patroni, member: member_rules.Member, wanted: Wanted) -> Facts:
-    mode = (patroni.dynamic or {}).get("synchronous_mode", False)
+def _of_patroni(patroni: Patroni, member: member_rules.Member, wanted: Wanted, recorded: Facts) -> Facts:
+    dynamic = patroni.dynamic or {}
+    before = {
+        "scope": str(patroni.config.get("scope")),
+        "quorum": dynamic.get("synchronous_mode") == "quorum",
+        "strict": bool(dynamic.get("synchronous_mode_strict")),
+        "yielded": sorted(patroni_rules.YIELDED),
+    }
     return {
-        "patroni": patroni_rules.inherited(patroni, wanted),
-        "of_patroni": {
-            "scope": str(patroni.config.get("scope")), "synchronous_mode": "quorum" if mode == "quorum" else False,
-            "yielded": sorted(patroni_rules.YIELDED),
-        },
+        "patroni": patroni_rules.inherited(patroni.config, wanted.settings),
+        "of_patroni": {name: recorded.get(name, value) for name, value in before.items()},
         "replaced": sorted(set(member_rules.replaced(member, wanted)) - patroni_rules.OF_PATRONI),
         # A new member gets the settings in Patroni's postgresql.conf from Patroni.
         "settings": member_rules.inherited(member, f"{wanted.config_dir}/postgresql.conf"),

@@ -75,7 +75,10 @@ def demand_manageable(host: Host, server: Server, wanted: Wanted, *, by_patroni:
         raise RefusedError(f"set resilience_postgresql_port to {server.port} in the inventory")
     manager = host.unit_of(server.pid)
     if not by_patroni and (manager.startswith("patroni") or wanted.patroni["config"]):
-        raise RefusedError(f"no Patroni runs for {server}. Start Patroni, or remove resilience_patroni_config")
+        raise RefusedError(
+            f"no unit patroni*.service runs {server}. Start Patroni with such a unit. If this cluster does not use"
+            " Patroni, remove resilience_patroni_config"
+        )
     if not by_patroni and manager != name:
         raise RefusedError(f"{name} did not start {server}. Stop the server, and run systemctl start {name}")
     for file in ("resilience.conf", "replication.conf", "adopted.conf"):

@@ -34,8 +34,8 @@ class Originals:
 
     ``overrides``: values of ALTER SYSTEM. ``slots``: all slots; ``standby_slots``: those that the standbys used.
     ``members``: the members that had data. ``served``: whether pgBackRest's server ran. ``patroni``: its ``unit``,
-    ``path``, ``config`` and ``dynamic`` configuration, the ``address`` of its API, and the collection's settings
-    that it had ``written``.
+    ``path``, ``file``, ``config`` and ``dynamic`` configuration, the ``address`` of its API, and the collection's
+    settings that it had ``written``.
     """
 
     files: t.Mapping[str, t.Any]
@@ -52,12 +52,12 @@ class Originals:
     patroni: t.Mapping[str, t.Any] = dataclasses.field(default_factory=dict)
 
 
-def files(config_dir: str, of_patroni: str = "") -> dict[str, t.Any]:
-    """The files that an adoption changes, as they are now. ``of_patroni``: the path of Patroni's configuration."""
+def files(config_dir: str, *, of_patroni: bool = False) -> dict[str, t.Any]:
+    """The files that an adoption changes, as they are now."""
     # Patroni writes postgresql.conf itself, and includes the operator's file under another name.
     names = set(SHARED_FILES) - {"postgresql.conf" if of_patroni else "postgresql.base.conf"}
-    paths = [*PGBACKREST_FILES, *(f"{config_dir}/{name}" for name in sorted(names) if config_dir), of_patroni]
-    return old_files.as_record(old_files.read(Place(path) for path in paths if path))
+    paths = [*PGBACKREST_FILES, *(f"{config_dir}/{name}" for name in sorted(names) if config_dir)]
+    return old_files.as_record(old_files.read(map(Place, paths)))
 
 
 def read(host: Host) -> Originals | None:

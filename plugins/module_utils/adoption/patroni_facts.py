@@ -16,11 +16,15 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.membe
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.patroni_rules import Patroni
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import USER, Api
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 
 ANSWER_SECONDS = 30.0
 #: Patroni's package depends on this library. Root does not read the file, because the user postgres may own it.
-AS_JSON = "import json, sys, yaml; print(json.dumps(dict(yaml.safe_load(open(sys.argv[1]))), default=str))"
+AS_JSON = """
+import json, os, sys, yaml
+print(json.dumps(dict(yaml.safe_load(open(os.open(sys.argv[1], os.O_NOFOLLOW)))), default=str))
+"""
+AS_YAML = "import json, sys, yaml; yaml.safe_dump(json.load(sys.stdin), sys.stdout, sort_keys=False)"
 
 
 def read(wanted: Wanted, run: Runner) -> Patroni | None:
@@ -32,9 +36,12 @@ def read(wanted: Wanted, run: Runner) -> Patroni | None:
     if not own and len(running) != 1:
         return None
     patroni = (own or running)[0]
-    with contextlib.suppress(UnknownError):
-        dynamic = api(patroni, wanted.patroni["address"]).get("config", ANSWER_SECONDS)
-        return dataclasses.replace(patroni, dynamic=dynamic if isinstance(dynamic, dict) else None)
+    with contextlib.suppress(ResilienceError):
+        rest = api(patroni, wanted.patroni["address"])
+        # This request changes nothing, but needs the right to change.
+        dynamic = rest.config(ANSWER_SECONDS)
+        members = [one["name"] for one in rest.get("cluster", ANSWER_SECONDS)["members"]]
+        return dataclasses.replace(patroni, dynamic=dynamic if isinstance(dynamic, dict) else None, members=members)
     return patroni
 
 
@@ -49,6 +56,14 @@ def api(patroni: Patroni, address: str) -> Api:
 def _of_unit(shown: str, run: Runner) -> Patroni:
     [unit] = re.findall(r"(?m)^Id=(.*)$", shown)
     path = "".join(re.findall(r"argv\[\]=\S.* (\S+) ; ignore_errors", shown)[:1])
+    return Patroni(unit, path, config_in(path, run))
+
+
+def config_in(path: str, run: Runner) -> dict[str, t.Any]:
+    """The content of Patroni's file; empty if the user postgres cannot read it."""
     done = run(["/usr/bin/python3", "-Ic", AS_JSON, path], timeout=ANSWER_SECONDS, user=USER, check=False)
-    config: dict[str, t.Any] = json.loads(done.stdout) if done.rc == 0 else {}
-    return Patroni(unit, path, config)
+    return dict(json.loads(done.stdout)) if done.rc == 0 else {}
+
+
+def as_yaml(config: t.Mapping[str, t.Any], run: Runner) -> str:
+    return run(["/usr/bin/python3", "-Ic", AS_YAML], timeout=ANSWER_SECONDS, stdin=json.dumps(config)).stdout

@@ -6,18 +6,21 @@
 from __future__ import annotations
 
 import typing as t
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import (
     MANAGED,
     OF_REPLICATION,
     Member,
     Wanted,
+    blocking,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_rules import PLAIN_PATH
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import merged
 
 Config = t.Mapping[str, t.Any]
+#: The operator's lines of pg_hba and pg_ident.
+Rules = t.Mapping[str, t.Sequence[str]]
 #: Patroni always sets these itself.
 OF_PATRONI: t.Final = OF_REPLICATION - {"synchronous_commit"} | {
     "hot_standby", "listen_addresses", "max_connections", "max_replication_slots", "max_wal_senders", "port",
@@ -25,6 +28,9 @@ OF_PATRONI: t.Final = OF_REPLICATION - {"synchronous_commit"} | {
 }  # fmt: skip
 #: After the adoption, the collection's files set these instead of Patroni.
 YIELDED: t.Final = MANAGED - OF_PATRONI
+#: The role patroni sets or removes these in Patroni's file.
+REPLACED = ("pg_hba", "pg_ident", "create_replica_method", "create_replica_methods", "pgbackrest", "recovery_conf")
+TAGS = ("nofailover", "nosync", "resilience_remote")
 OTHER_STORES = {
     "consul": "Consul", "zookeeper": "ZooKeeper", "exhibitor": "ZooKeeper", "kubernetes": "Kubernetes", "raft": "Raft",
 }  # fmt: skip
@@ -32,12 +38,16 @@ OTHER_STORES = {
 
 @dataclass(frozen=True)
 class Patroni:
-    """A running Patroni. ``config``: its file at ``path``. ``dynamic``: its configuration in etcd; None if not read."""
+    """A running Patroni. ``config``: its file at ``path``.
+
+    ``dynamic``: its configuration in etcd; None if its API accepts no change. ``members``: the names that it knows.
+    """
 
     unit: str
     path: str
     config: Config
-    dynamic: Config | None = field(default=None)
+    dynamic: Config | None = None
+    members: t.Sequence[str] = ()
 
     @property
     def port(self) -> int:
@@ -46,8 +56,7 @@ class Patroni:
         return int(port) if port.isdecimal() else 0
 
     def part(self, name: str) -> Config:
-        found = self.config.get(name)
-        return found if isinstance(found, dict) else {}
+        return _part(self.config, name)
 
 
 def obstacles(patroni: Patroni, wanted: Wanted) -> list[str]:
@@ -60,12 +69,18 @@ def obstacles(patroni: Patroni, wanted: Wanted) -> list[str]:
 
 def _of_file(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
     if not PLAIN_PATH.fullmatch(patroni.path) or not patroni.config:
-        yield f"{patroni.unit} does not read its configuration from one YAML file. Move the configuration into one file"
+        yield (
+            f"the last argument of {patroni.unit} is no YAML file that the user postgres can read, or it is a link."
+            f" Check it with systemctl cat {patroni.unit}"
+        )
         return
     for store in sorted({OTHER_STORES[name] for name in OTHER_STORES.keys() & patroni.config.keys()}):
         yield f"Patroni keeps its state in {store}, but the collection supports only etcd. Move the cluster to etcd"
     if patroni.part("restapi").get("certfile"):
-        yield "Patroni's REST API uses TLS. The collection adopts only a Patroni whose API has no TLS"
+        yield (
+            "Patroni's REST API uses TLS, which the collection does not support in an adopted cluster. To adopt it,"
+            " remove restapi.certfile on all members, and change the checks of your load balancer"
+        )
     postgresql = patroni.part("postgresql")
     if str(postgresql.get("config_dir", "")).rstrip("/") != wanted.config_dir or postgresql.get("custom_conf"):
         yield (
@@ -90,8 +105,13 @@ def _of_inventory(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
 def _of_state(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
     if patroni.dynamic is None:
         yield (
-            f"Patroni does not answer at {wanted.patroni['address']}, port {patroni.port}. Correct resilience_address,"
-            " or repair Patroni and its etcd"
+            f"Patroni does not answer or accepts no change at {wanted.patroni['address']}, port {patroni.port}. Check"
+            f" resilience_address, etcd, and listen, allowlist and authentication under restapi in {patroni.path}"
+        )
+    elif unknown := sorted(set(patroni.members) - set(wanted.patroni["members"])):
+        yield (
+            f"Patroni also runs {', '.join(map(repr, unknown))}, which would lose its settings for TLS and archiving."
+            " Add each to the group of members, or stop Patroni there"
         )
     elif patroni.dynamic.get("pause"):
         yield f"Patroni is paused. Run patronictl --config-file {patroni.path} resume"
@@ -99,15 +119,20 @@ def _of_state(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
         yield "this is a standby cluster of Patroni. Adopt the cluster that has the primary"
 
 
-def inherited(patroni: Patroni, wanted: Wanted) -> dict[str, t.Any]:
-    """The configuration for new members: without what names this member, and without what the role patroni sets."""
+def of_limits(member: Member, wanted: Wanted) -> list[str]:
+    """Why the server cannot be adopted with values that only Patroni can change."""
+    return [
+        f"{name} does not allow the collection's replication. Change it in Patroni's configuration, and restart"
+        for name in blocking(member, wanted)
+    ]
+
+
+def inherited(config: Config, settings: t.Iterable[str] = ()) -> dict[str, t.Any]:
+    """The configuration for new members: without what names a member, and without what the role patroni sets."""
     addresses = dict.fromkeys(("listen", "connect_address"))
-    replaced = ("pg_hba", "pg_ident", "create_replica_method", "create_replica_methods", "pgbackrest", "recovery_conf")
-    parameters = dict.fromkeys((*YIELDED, *wanted.settings))
-    postgresql = {**addresses, **dict.fromkeys(replaced), "parameters": parameters}
-    return merged(
-        patroni.config, {"name": None, "tags": None, "bootstrap": None, "restapi": addresses, "postgresql": postgresql}
-    )
+    postgresql = {**addresses, **dict.fromkeys(REPLACED), "parameters": dict.fromkeys((*YIELDED, *settings))}
+    change = {"name": None, "tags": None, "bootstrap": None, "restapi": addresses, "postgresql": postgresql}
+    return merged(config, change)
 
 
 def written(member: Member, config_dir: str) -> list[str]:
@@ -116,17 +141,33 @@ def written(member: Member, config_dir: str) -> list[str]:
     return sorted({line.name for line in member.lines if line.file == own} & YIELDED)
 
 
-def undo(before: Config, now: Config, receivers: t.Iterable[str]) -> dict[str, t.Any]:
-    """The change that restores what an adoption has changed in the dynamic configuration. None removes a setting."""
-    postgresql = before.get("postgresql") or {}
-    parameters, slots = postgresql.get("parameters") or {}, before.get("slots") or {}
-    # The operator may have changed other parameters since.
-    others = ((now.get("postgresql") or {}).get("parameters") or {}).keys() - MANAGED
+def undone_dynamic(before: Config, now: Config, rules: Rules, receivers: t.Iterable[str]) -> dict[str, t.Any]:
+    """The change that restores what an adoption has changed in etcd. None removes a setting."""
     return {
         **{name: before.get(name) for name in ("synchronous_mode", "synchronous_mode_strict")},
-        "slots": {name: slots.get(name) for name in receivers},
-        "postgresql": {
-            **{name: postgresql.get(name) for name in ("pg_hba", "pg_ident")},
-            "parameters": {name: parameters.get(name) for name in MANAGED | parameters.keys() - others},
-        },
+        "slots": {name: _part(before, "slots").get(name) for name in receivers},
+        "postgresql": _given_back(_part(before, "postgresql"), _part(now, "postgresql"), rules),
     }
+
+
+def undone_file(before: Config, now: Config, rules: Rules) -> dict[str, t.Any]:
+    """Patroni's file without the adoption's changes, but with the operator's later changes."""
+    old = _part(before, "postgresql")
+    tags = {name: _part(before, "tags").get(name) for name in TAGS}
+    cleared = merged(now, {"bootstrap": None, "postgresql": dict.fromkeys(REPLACED)})
+    postgresql = {name: old.get(name) for name in REPLACED} | _given_back(old, _part(now, "postgresql"), rules)
+    return merged(cleared, {"bootstrap": before.get("bootstrap"), "postgresql": postgresql, "tags": tags})
+
+
+def _given_back(before: Config, now: Config, rules: Rules) -> dict[str, t.Any]:
+    """What the adoption has removed from the part ``postgresql``. Patroni gets the operator's present rules."""
+    parameters = _part(before, "parameters")
+    return {
+        **{name: list(lines) for name, lines in rules.items() if before.get(name)},
+        "parameters": {name: parameters[name] for name in parameters.keys() - _part(now, "parameters").keys()},
+    }
+
+
+def _part(config: Config, name: str) -> Config:
+    found = config.get(name)
+    return found if isinstance(found, dict) else {}

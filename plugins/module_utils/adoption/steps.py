@@ -21,6 +21,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier, literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import old_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import Place
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -64,7 +66,7 @@ class Adoption:
         if wanted is None:
             return Originals(originals.files(""), places, served)
         member = member_facts.read(self._server(wanted))
-        kept = Originals(originals.files(wanted.config_dir, wanted.patroni["config"]), places, served)
+        kept = Originals(originals.files(wanted.config_dir, of_patroni=bool(wanted.patroni["config"])), places, served)
         if wanted.patroni["config"]:
             kept = replace(kept, patroni=self._patroni(member, wanted))
         return replace(
@@ -78,6 +80,7 @@ class Adoption:
         if patroni is None or patroni.dynamic is None:
             raise UnknownError("Patroni does not answer any more, so its configuration in etcd cannot be saved")
         return asdict(patroni) | {
+            "file": old_files.as_record(old_files.read([Place(patroni.path)])),
             "address": wanted.patroni["address"],
             "written": patroni_rules.written(member, wanted.config_dir),
         }
@@ -92,7 +95,9 @@ class Adoption:
             return not patroni_rules.written(member_facts.read(self._server(wanted)), wanted.config_dir) or None
 
         if not self.check_mode:
-            poll(yielded, timeout=COMMAND_SECONDS, interval=0.5, what="Patroni has written postgresql.conf again")
+            poll(
+                yielded, timeout=COMMAND_SECONDS, interval=0.5, what="Patroni no longer sets the collection's settings"
+            )
 
     def share_key(self, key: str) -> bool:
         """Let an adopted server read the TLS key. A process that runs does not get a new group of its user."""

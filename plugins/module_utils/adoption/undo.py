@@ -15,16 +15,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption impor
     member_facts,
     member_rules,
     originals,
-    patroni_facts,
-    patroni_rules,
+    patroni_undo,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.originals import Originals
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.steps import COMMAND_SECONDS, RELOAD, SERVER
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import ownership_facts, patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import ownership_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.ownership_facts import Host
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import old_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -53,8 +51,8 @@ class Undo:
         if not (kept and kept.config_dir) and self.host.at(DESCRIPTORS[0]).exists():
             raise RefusedError(
                 "the collection created this member, so it has no earlier configuration",
-                next_step="to undo the adoption of the other members, stop PostgreSQL on this host, and remove the"
-                " host from the inventory",
+                next_step="to undo the adoption of the other members, stop Patroni or PostgreSQL on this host, and"
+                " remove the host from the inventory",
             )
         if kept and (missing := sorted(set(kept.members) - set(members))):
             raise RefusedError(
@@ -85,7 +83,7 @@ class Undo:
         for name in sorted(names, key=lambda name: name.endswith(".service")):
             self._systemctl("disable", "--now", name)
         if kept.patroni:
-            self._restore_patroni(kept)
+            patroni_undo.restore(kept, self._slots(of_members=False), self.run)
         originals.restore_files(kept)
         if kept.config_dir:
             self._restore_server(kept)
@@ -93,25 +91,6 @@ class Undo:
         if kept.served:
             self._systemctl("restart", SERVER)
         return True
-
-    def _restore_patroni(self, kept: Originals) -> None:
-        """Let Patroni set its values again. Until then, the collection's files must stay: TLS would be off."""
-        before = patroni_rules.Patroni(*(kept.patroni[name] for name in ("unit", "path", "config", "dynamic")))
-        old_files.write(before.path, old_files.of_record(kept.files)[before.path])
-        self._systemctl("reload", before.unit)
-        server = self._server(kept)
-        if member_facts.read(server).primary:
-            api = patroni_facts.api(before, kept.patroni["address"])
-            now = api.config(COMMAND_SECONDS)
-            wanted = patroni_rules.undo(before.dynamic or {}, now, self._slots(of_members=False))
-            api.change("config", "PATCH", patroni.differences(wanted, now) or patroni.NO_CHANGE, COMMAND_SECONDS)
-
-        def restored() -> bool | None:
-            return {*patroni_rules.written(member_facts.read(server), kept.config_dir)} >= {
-                *kept.patroni["written"]
-            } or None
-
-        poll(restored, timeout=COMMAND_SECONDS, interval=0.5, what="Patroni has written postgresql.conf again")
 
     def _restore_server(self, kept: Originals) -> None:
         server = self._server(kept)

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import time
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
@@ -25,6 +26,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 CONFIG = "/etc/patroni/config.yml"
 #: Root does not run patronictl, because this user may own the configuration.
 USER = "postgres"
+#: Patroni's package depends on this library.
+AS_JSON = "import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout)"
 #: ``patronictl remove`` wants this sentence as its confirmation.
 AWARE = "Yes I am aware"
 #: Its message if the cluster has a leader, and the seconds until the next attempt.
@@ -218,6 +221,17 @@ def pause(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) ->
             next_step="see with the command below whether etcd answers, and on which members Patroni runs. Start what"
             " does not run, then run this playbook again",
             next_shell=f"patronictl --config-file {config} list",
+        )
+
+
+def keep_dynamic(cluster: str, data_dir: str, *, run: Runner, config: str) -> None:
+    """Copy the configuration in etcd into restored data. Without one in etcd, Patroni would use the backup's copy."""
+    shown = run(["patronictl", "--config-file", config, "show-config", cluster], timeout=30, user=USER).stdout
+    dynamic = json.loads(run(["/usr/bin/python3", "-Ic", AS_JSON], timeout=30, stdin=shown).stdout)
+    # An earlier run may have removed the configuration from etcd already.
+    if dynamic:
+        owned_files.write(
+            Path(data_dir, "patroni.dynamic.json"), json.dumps(merged(dynamic, {"pause": None})), mode=0o600
         )
 
 

@@ -51,7 +51,7 @@
         __resilience_at_home: "{{ __resilience_members | map('extract', hostvars) | selectattr('resilience_region', '==', __resilience_home) }}"
         __resilience_of_engine:
           - >-
-            {{ 'resilience_ha_engine is patroni, but Patroni does not run this cluster. Set it to manual'
+            {{ 'resilience_ha_engine is patroni, but resilience_patroni_config is empty. Name the file of your Patroni, or use the engine manual'
                if resilience_ha_engine == 'patroni' and not resilience_patroni_config else '' }}
           - >-
             {{ 'the cluster keeps its own etcd. Remove its hosts from the group ' ~ resilience_etcd_group

@@ -9,8 +9,9 @@
       test ! -e $record || base64 --wrap=0 $record
       echo
       test -e "$file" || exit 0
+      test ! -L "$file" || { echo "$file is a link. Replace it with the file itself" >&2; exit 1; }
       runuser --user=postgres -- base64 --wrap=0 "$file"
-      stat --printf='\n%U\n%G\n%04a\n' "$file"
+      runuser --user=postgres -- stat --dereference --printf='\n%U\n%G\n%04a\n' "$file"
   register: __patroni_read
   no_log: "{{ resilience_secure_logging | bool }}"
 

@@ -1,5 +1,5 @@
 ---
-# Runs on the members of a cluster that is being adopted. Patroni stops to override pg_hba.conf and the collection's settings.
+# Runs on the members of a cluster that is being adopted. Afterwards, Patroni no longer overrides pg_hba.conf and the collection's settings.
 - name: handover | Configure Patroni on the member
   ansible.builtin.import_tasks: configure.yml
 

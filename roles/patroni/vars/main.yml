@@ -147,10 +147,18 @@ __patroni_shared_adopted: >-
       if variables[name] | default('postgresql_' ~ name) in hostvars[inventory_hostname] or name in postgresql_settings | default({}) -%}
   {%- set _ = limits.update({name: value}) -%}
   {%- endfor -%}
-  {{ {'synchronous_mode': resilience_protection != 'async' and (__patroni_record.synchronous_mode or true),
+  {{ {'synchronous_mode': resilience_protection != 'async' and ('quorum' if __patroni_record.quorum else true),
+      'synchronous_mode_strict': resilience_protection == 'sync_strict' or __patroni_record.strict,
       'slots': dict(__patroni_receivers | product([{'type': 'physical'}])),
-      'postgresql': __patroni_yielded | combine({'parameters': limits}, recursive=true)}
-     | combine({'synchronous_mode_strict': true} if resilience_protection == 'sync_strict' else {}) }}
+      'postgresql': __patroni_yielded | combine({'parameters': limits}, recursive=true)} }}
+# The tag resilience_remote says that the collection has set the other two. So it removes them when patroni_region changes.
+__patroni_tags: >-
+  {%- set theirs = __patroni_theirs.tags | default({}, true) -%}
+  {%- if __patroni_is_remote -%}
+  {{ {'nosync': true} if theirs.nofailover | default(false) else {'nofailover': true, 'nosync': true, 'resilience_remote': true} }}
+  {%- else -%}
+  {{ {'nofailover': none, 'nosync': none, 'resilience_remote': none} if 'resilience_remote' in theirs else {} }}
+  {%- endif -%}
 # Patroni uses bootstrap.dcs again if etcd has lost the cluster's state.
 __patroni_extended: >-
   {{ __patroni_theirs | fraiseql.resilience.patroni_merged({
@@ -158,4 +166,4 @@ __patroni_extended: >-
        'postgresql': __patroni_yielded | combine({
          'create_replica_method': none, 'create_replica_methods': ['pgbackrest', 'basebackup'], 'pgbackrest': __patroni_pgbackrest,
          'recovery_conf': {'restore_command': __patroni_restore_command}}),
-       'tags': {'nofailover': true, 'nosync': true} if __patroni_is_remote else {}}) }}
+       'tags': __patroni_tags}) }}

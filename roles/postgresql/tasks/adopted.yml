@@ -1,7 +1,7 @@
 ---
 # Runs on new members, and on members of an adopted cluster. Sets: __postgresql_adopted, which is empty unless the cluster was adopted.
-# It has port, kept (the operator's values of managed settings) and hba; on a new member also settings and ident. With Patroni, it has scope
-# and synchronous_mode; on a new member also patroni, the primary's configuration.
+# It has port, kept (the operator's values of managed settings) and hba; on a new member also settings and ident. With Patroni, it has scope,
+# quorum, strict and yielded; on a new member also patroni, the primary's configuration.
 - name: adopted | Read what a new member inherits from an adopted cluster
   fraiseql.resilience.shell_info:
     cmd: test ! -e /etc/fraiseql-resilience/inheritance.json || cat /etc/fraiseql-resilience/inheritance.json

@@ -7,6 +7,7 @@
       test -e {{ (__postgresql_config ~ '/postgresql.conf') | quote }} && echo config
       test -e {{ __postgresql_half_made | quote }} && echo half-made
       test -e {{ __postgresql_patroni_config | quote }} && echo managed
+      test -e {{ (__postgresql_config ~ '/postgresql.base.conf') | quote }} && echo renamed
       test -e /etc/fraiseql-resilience/member.json && echo member
       test -e /etc/fraiseql-resilience/adopted.json && echo adopted
       for place in {{ __postgresql_places | map('quote') | join(' ') }}; do

@@ -119,7 +119,10 @@ def test_the_managed_settings_are_those_of_the_templates() -> None:
         return set(re.findall(r"(?m)^(\w+) = ", (ROLES / path).read_text(encoding="utf-8")))
 
     assert names("replication/templates/replication.conf.j2") == rules.OF_REPLICATION
-    assert names("postgresql/templates/resilience.conf.j2") == rules.MANAGED - rules.OF_REPLICATION
+    assert (
+        names("postgresql/templates/resilience.conf.j2") - {"synchronous_commit"}
+        == rules.MANAGED - rules.OF_REPLICATION
+    )
 
 
 def test_the_operators_lines_begin_where_the_role_says() -> None:

@@ -18,6 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patron
 FOLDER, FILE = "/etc/postgresql/17/main", "/etc/patroni/own.yml"
 CONFIG = {"name": "a", "etcd3": {}, "restapi": {"listen": "[::]:8008"}, "postgresql": {"config_dir": f"{FOLDER}/"}}
 INVENTORY = {"name": "a", "address": "a", "engine": "patroni", "unit": "patroni.service", "config": FILE, "port": 8008}
+INVENTORY |= {"members": ["a", "b"]}
 RUNNING = Patroni("patroni.service", FILE, CONFIG, {})
 
 
@@ -37,10 +38,13 @@ REFUSED = {
     "REST API uses TLS": configured(restapi={"certfile": "x"}),
     "does not keep postgresql.conf in": configured(postgresql={"config_dir": None}),
     "calls this member 'b'": configured(name="b"),
-    "from one YAML file": obstacles(dataclasses.replace(RUNNING, path="{{ x }}")),
-    f"inventory: resilience_ha_engine: patroni, resilience_patroni_config: {FILE}": obstacles(engine="manual", config=""),
+    "is no YAML file": obstacles(dataclasses.replace(RUNNING, path="{{ x }}")),
+    f"inventory: resilience_ha_engine: patroni, resilience_patroni_config: {FILE}": obstacles(
+        engine="manual", config=""
+    ),
     "inventory: patroni_rest_port: 8008": obstacles(port=8009),
     "does not answer": obstacles(dataclasses.replace(RUNNING, dynamic=None)),
+    "also runs 'c'": obstacles(dataclasses.replace(RUNNING, members=["a", "c"])),
     "is paused": obstacles(dataclasses.replace(RUNNING, dynamic={"pause": True})),
     "standby cluster": obstacles(dataclasses.replace(RUNNING, dynamic={"standby_cluster": {"host": "x"}})),
 }
@@ -57,24 +61,33 @@ def test_each_refusal_has_one_reason(words: str) -> None:
 
 
 def test_new_members_inherit_the_same_from_each_member_before_and_after_the_adoption() -> None:
-    wanted = Wanted(FOLDER, "/data", 5432, "orders", [], "resilience")
     other = {"name": "b", "restapi": {"listen": "b:8008"}, "postgresql": {"pg_hba": ["x"], "parameters": {"ssl": "on"}}}
-    first, second = (
-        patroni_rules.inherited(dataclasses.replace(RUNNING, config=merged(CONFIG, change)), wanted)
-        for change in ({}, other)
-    )
-    assert first == second and "etcd3" in first
+    assert patroni_rules.inherited(CONFIG) == patroni_rules.inherited(merged(CONFIG, other))
+    assert "etcd3" in patroni_rules.inherited(CONFIG)
 
 
-def test_the_undo_restores_what_the_adoption_changed_and_keeps_later_changes() -> None:
-    before = {"ttl": 30, "postgresql": {"pg_hba": ["x"], "parameters": {"ssl": "on", "work_mem": "1MB"}}}
+def test_the_undo_in_etcd_keeps_later_settings_and_rules() -> None:
+    before = {"ttl": 30, "postgresql": {"pg_hba": ["x"], "parameters": {"ssl": "on", "wal_level": "replica"}}}
     adoption = {
         "synchronous_mode": True, "slots": {"receiver": {"type": "physical"}},
-        "postgresql": {"pg_hba": None, "parameters": {"ssl": None, "max_connections": 300}},
+        "postgresql": {"pg_hba": None, "parameters": {"ssl": None}},
     }  # fmt: skip
-    later = {"ttl": 40, "slots": {"own": {"type": "physical"}}, "postgresql": {"parameters": {"work_mem": "2MB"}}}
+    later = {"ttl": 40, "slots": {"own": {"type": "physical"}}, "postgresql": {"parameters": {"wal_level": "logical"}}}
     now = merged(merged(before, adoption), later)
-    assert merged(now, differences(patroni_rules.undo(before, now, ["receiver"]), now)) == merged(before, later)
+    change = patroni_rules.undone_dynamic(before, now, {"pg_hba": ["x", "y"], "pg_ident": ["z"]}, ["receiver"])
+    assert merged(now, differences(change, now)) == merged(
+        merged(before, later), {"postgresql": {"pg_hba": ["x", "y"]}}
+    )
+
+
+def test_the_undo_in_the_file_keeps_a_later_password() -> None:
+    before = merged(CONFIG, {"tags": {"nosync": False}, "postgresql": {"parameters": {"ssl": "on"}}})
+    adoption = {
+        "tags": {"nosync": True, "resilience_remote": True},
+        "postgresql": {"recovery_conf": {"restore_command": "ours"}, "parameters": {"ssl": None}},
+    }
+    later = {"etcd3": {"password": "new"}}
+    assert patroni_rules.undone_file(before, merged(merged(before, adoption), later), {}) == merged(before, later)
 
 
 def test_a_removal_stores_no_null_in_a_part_that_patroni_lacks() -> None:
