@@ -152,7 +152,9 @@ def _interim(servers: t.Mapping[str, Facts], primary: str) -> str | None:
 
 
 def _inheritance(server: Facts) -> dict[str, t.Any]:
-    return _record(server) | {name: server[name] for name in ("settings", "ident", "patroni") if name in server}
+    # Patroni adds empty lines on the first primary. They must not count as a change after a switchover.
+    rules = {"hba": server["hba"].rstrip("\n") + "\n"}
+    return _record(server) | rules | {name: server[name] for name in ("settings", "ident", "patroni") if name in server}
 
 
 def _record(server: Facts) -> dict[str, t.Any]:

@@ -64,8 +64,8 @@ def test_an_adoption_that_has_begun_continues_while_a_standby_reconnects() -> No
 
 
 def test_new_members_of_an_adopted_cluster_inherit_from_its_present_primary() -> None:
-    made = planned({"primary": False, "hba": "a"}, {"primary": True, "hba": "b", "adopted": True}, standing="ours")
-    assert (made.adopts, made.obstacles, made.inheritance["hba"]) == (False, [], "b")
+    made = planned({"primary": False, "hba": "a"}, {"primary": True, "hba": "b\n\n", "adopted": True}, standing="ours")
+    assert (made.adopts, made.obstacles, made.inheritance["hba"]) == (False, [], "b\n")
     assert planned(standing="ours") == Plan()
 
 
