@@ -138,6 +138,9 @@ def test_the_playbooks_work(site: Site) -> None:
     assert site.ask("SELECT pg_is_in_recovery()")["pg-a2"] == "f"
     assert site.lab.client("CREATE TABLE resilience.later ()", **site.cluster.client("pg-a2")).error == ""
     assert "Clients can write: yes" in site.succeed("status")
+    # The health agent of a standby reads the heartbeat with this login.
+    login = "PGPASSWORD=%s psql -XAtwc 'SELECT 1' --username=resilience_probe resilience"
+    assert site.shell(PRIMARY, login, site.lab.secrets["resilience_probe_password"]) == "1"
 
 
 def test_a_second_site_changes_nothing(site: Site) -> None:

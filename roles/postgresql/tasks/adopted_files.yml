@@ -33,7 +33,9 @@
       - {dest: "{{ __postgresql_main_file }}", state: block, content: "{{ __postgresql_includes | b64encode }}"}
   vars:
     __postgresql_includes: |
+      {% if not resilience_patroni_config %}
       include_if_exists = 'conf.d/replication.conf'
+      {% endif %}
       include_if_exists = 'conf.d/resilience.conf'
   notify: Reload PostgreSQL
   when: not (ansible_check_mode and __postgresql_to_make | bool)
