@@ -30,7 +30,7 @@ OF_PATRONI: t.Final = OF_REPLICATION - {"synchronous_commit"} | {
 YIELDED: t.Final = MANAGED - OF_PATRONI
 #: The role patroni sets or removes these in Patroni's file.
 REPLACED = ("pg_hba", "pg_ident", "create_replica_method", "create_replica_methods", "pgbackrest", "recovery_conf")
-TAGS = ("nofailover", "nosync", "resilience_remote")
+TAGS = ("nofailover", "nosync", "remote_region")
 OTHER_STORES = {
     "consul": "Consul", "zookeeper": "ZooKeeper", "exhibitor": "ZooKeeper", "kubernetes": "Kubernetes", "raft": "Raft",
 }  # fmt: skip

@@ -60,7 +60,8 @@ __resilience_secrets:
     {{ [resilience_members_group, resilience_repositories_group, resilience_gateways_group, resilience_observers_group] }}
   resilience_probe_password: "{{ [resilience_members_group, resilience_gateways_group, resilience_observers_group] }}"
   resilience_cipher_passphrase: "{{ [resilience_members_group, resilience_repositories_group] }}"
-  resilience_etcd_password: "{{ [resilience_members_group, resilience_etcd_group] if resilience_ha_engine == 'patroni' and not resilience_patroni_config else [] }}"
+  resilience_etcd_password: >-
+    {{ [resilience_members_group, resilience_etcd_group] if resilience_ha_engine == 'patroni' and not resilience_patroni_config else [] }}
   pgbackrest_s3_key: &with_s3 >-
     {{ [resilience_members_group, resilience_repositories_group] if pgbackrest_s3_endpoint | default('') else [] }}
   pgbackrest_s3_key_secret: *with_s3

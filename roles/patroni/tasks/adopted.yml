@@ -29,21 +29,19 @@
       - {dest: /etc/fraiseql-resilience/patroni.authorization, content: "{{ __patroni_authorization }}", group: postgres, mode: "0640"}
   no_log: "{{ resilience_secure_logging | bool }}"
 
-- name: adopted | Change the operator's configuration of Patroni
-  when: __patroni_is_new or __patroni_extended != __patroni_theirs
-  block:
-    - name: adopted | Show which file of Patroni changes
-      ansible.builtin.debug:
-        msg: "{{ inventory_hostname }}: {{ resilience_patroni_config }} changes. The diff is hidden, because it contains secrets"
-      when: ansible_diff_mode
+- name: adopted | Show which file of Patroni changes
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }}: {{ resilience_patroni_config }} changes. The diff is hidden, because it contains secrets"
+  when: ansible_diff_mode and __patroni_differs
 
-    - name: adopted | Write the operator's configuration of Patroni
-      fraiseql.resilience.owned_files:
-        files:
-          - dest: "{{ resilience_patroni_config }}"
-            content: "{{ __patroni_extended | to_nice_yaml(indent=2, sort_keys=false) | b64encode }}"
-            owner: "{{ __patroni_read.stdout_lines[2] | default(omit) }}"
-            group: "{{ __patroni_read.stdout_lines[3] | default('postgres') }}"
-            mode: "{{ __patroni_read.stdout_lines[4] | default('0640') }}"
-      notify: Reload Patroni
-      no_log: "{{ resilience_secure_logging | bool }}"
+# Also without a difference: the module records the operator's changes, so that the health agent stops reporting them.
+- name: adopted | Write the operator's configuration of Patroni
+  fraiseql.resilience.owned_files:
+    files:
+      - dest: "{{ resilience_patroni_config }}"
+        content: "{{ __patroni_extended | to_nice_yaml(indent=2, sort_keys=false) | b64encode if __patroni_differs else __patroni_read.stdout_lines[1] }}"
+        owner: "{{ __patroni_read.stdout_lines[2] | default(omit) }}"
+        group: "{{ __patroni_read.stdout_lines[3] | default('postgres') }}"
+        mode: "{{ __patroni_read.stdout_lines[4] | default('0640') }}"
+  notify: Reload Patroni
+  no_log: "{{ resilience_secure_logging | bool }}"

@@ -151,13 +151,13 @@ __patroni_shared_adopted: >-
       'synchronous_mode_strict': resilience_protection == 'sync_strict' or __patroni_record.strict,
       'slots': dict(__patroni_receivers | product([{'type': 'physical'}])),
       'postgresql': __patroni_yielded | combine({'parameters': limits}, recursive=true)} }}
-# The tag resilience_remote says that the collection has set the other two. So it removes them when patroni_region changes.
+# The tag remote_region says that the collection has set the other two. So it removes them when patroni_region changes.
 __patroni_tags: >-
   {%- set theirs = __patroni_theirs.tags | default({}, true) -%}
   {%- if __patroni_is_remote -%}
-  {{ {'nosync': true} if theirs.nofailover | default(false) else {'nofailover': true, 'nosync': true, 'resilience_remote': true} }}
+  {{ {'nosync': true} if theirs.nofailover | default(false) else {'nofailover': true, 'nosync': true, 'remote_region': true} }}
   {%- else -%}
-  {{ {'nofailover': none, 'nosync': none, 'resilience_remote': none} if 'resilience_remote' in theirs else {} }}
+  {{ {'nofailover': none, 'nosync': none, 'remote_region': none} if 'remote_region' in theirs else {} }}
   {%- endif -%}
 # Patroni uses bootstrap.dcs again if etcd has lost the cluster's state.
 __patroni_extended: >-
@@ -167,3 +167,4 @@ __patroni_extended: >-
          'create_replica_method': none, 'create_replica_methods': ['pgbackrest', 'basebackup'], 'pgbackrest': __patroni_pgbackrest,
          'recovery_conf': {'restore_command': __patroni_restore_command}}),
        'tags': __patroni_tags}) }}
+__patroni_differs: "{{ __patroni_is_new or __patroni_extended != __patroni_theirs }}"

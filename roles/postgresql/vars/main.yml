@@ -250,4 +250,5 @@ __postgresql_uninstalled: >-
   {{ ansible_check_mode and __resilience_apt | default({}) is changed and inventory_hostname not in __resilience_adoption.members | default([]) }}
 __postgresql_patroni_config: "{{ resilience_patroni_config or '/etc/patroni/config.yml' }}"
 # Patroni renames postgresql.conf when it first starts PostgreSQL, and then writes its own.
-__postgresql_main_file: "{{ __postgresql_config }}/postgresql{{ '.base' if resilience_patroni_config and 'renamed' in __postgresql_there.stdout_lines else '' }}.conf"
+__postgresql_main_file: >-
+  {{ __postgresql_config }}/postgresql{{ '.base' if resilience_patroni_config and 'renamed' in __postgresql_there.stdout_lines else '' }}.conf

@@ -127,7 +127,7 @@ def test_the_state_of_the_named_cluster_is_removed(
 ) -> None:
     rest({})
     forgotten: list[t.Any] = []
-    monkeypatch.setattr(collect, "forget", lambda *words, run: forgotten.append(words))
+    monkeypatch.setattr(collect, "forget", lambda *words, run, config: forgotten.append(words))
     assert patroni.act({**given, "state": "forgotten"}, False) == {"changed": True}
     assert forgotten == [("orders", given["timeout"])]
 
@@ -137,7 +137,7 @@ def test_the_named_cluster_is_paused(
 ) -> None:
     rest({})
     paused: list[t.Any] = []
-    monkeypatch.setattr(collect, "pause", lambda *words, run: paused.append(words))
+    monkeypatch.setattr(collect, "pause", lambda *words, run, config: paused.append(words))
     assert patroni.act({**given, "state": "paused"}, False) == {"changed": True}
     assert paused == [("orders", 60.0)]
 

@@ -83,7 +83,7 @@ def test_the_undo_in_etcd_keeps_later_settings_and_rules() -> None:
 def test_the_undo_in_the_file_keeps_a_later_password() -> None:
     before = merged(CONFIG, {"tags": {"nosync": False}, "postgresql": {"parameters": {"ssl": "on"}}})
     adoption = {
-        "tags": {"nosync": True, "resilience_remote": True},
+        "tags": {"nosync": True, "remote_region": True},
         "postgresql": {"recovery_conf": {"restore_command": "ours"}, "parameters": {"ssl": None}},
     }
     later = {"etcd3": {"password": "new"}}
