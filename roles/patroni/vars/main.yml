@@ -152,13 +152,11 @@ __patroni_shared_adopted: >-
       'slots': dict(__patroni_receivers | product([{'type': 'physical'}])),
       'postgresql': __patroni_yielded | combine({'parameters': limits}, recursive=true)} }}
 # The tag remote_region says that the collection has set the other two. So it removes them when patroni_region changes.
-__patroni_tags: >-
-  {%- set theirs = __patroni_theirs.tags | default({}, true) -%}
-  {%- if __patroni_is_remote -%}
-  {{ {'nosync': true} if theirs.nofailover | default(false) else {'nofailover': true, 'nosync': true, 'remote_region': true} }}
-  {%- else -%}
-  {{ {'nofailover': none, 'nosync': none, 'remote_region': none} if 'remote_region' in theirs else {} }}
-  {%- endif -%}
+__patroni_tags: "{{ __patroni_tags_remote if __patroni_is_remote else __patroni_tags_home }}"
+__patroni_their_tags: "{{ __patroni_theirs.tags | default({}, true) }}"
+__patroni_tags_remote: >-
+  {{ {'nosync': true} if __patroni_their_tags.nofailover | default(false) else {'nofailover': true, 'nosync': true, 'remote_region': true} }}
+__patroni_tags_home: "{{ {'nofailover': none, 'nosync': none, 'remote_region': none} if 'remote_region' in __patroni_their_tags else {} }}"
 # Patroni uses bootstrap.dcs again if etcd has lost the cluster's state.
 __patroni_extended: >-
   {{ __patroni_theirs | fraiseql.resilience.patroni_merged({
