@@ -130,10 +130,12 @@ class Cluster:
 
 def tuned(lab: Lab, cluster: Cluster) -> None:
     """Settings by ALTER SYSTEM, a synchronous standby, and a logical slot."""
+    # On each member, because a rewind copies the primary's values.
+    for host in (PRIMARY, *cluster.standbys):
+        cluster.sql(lab, host, "ALTER SYSTEM SET random_page_cost = 1.5;\nSELECT pg_reload_conf();")
     cluster.sql(lab, PRIMARY, """
         ALTER SYSTEM SET synchronous_standby_names = 'old_a2';
         ALTER SYSTEM SET archive_timeout = '1h';
-        ALTER SYSTEM SET random_page_cost = 1.5;
         SELECT pg_reload_conf();
         SELECT pg_create_logical_replication_slot('changes', 'pgoutput');
     """)  # fmt: skip

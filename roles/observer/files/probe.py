@@ -232,10 +232,11 @@ class Client:
         """Why an acknowledged commit is not safe; None if it is safe.
 
         PostgreSQL sends a notice when the wait for a standby is cancelled. This INSERT causes no other notice, so the
-        text, which may be in any language, does not matter.
+        text may be in any language. Only a server that crashes right after its answer sends one, too.
         """
-        if self.connection.notices:
-            return str(self.connection.notices[-1]).strip().splitlines()[0][:160]
+        notices = [str(notice) for notice in self.connection.notices if "terminating connection" not in str(notice)]
+        if notices:
+            return notices[-1].strip().splitlines()[0][:160]
         if synchronous_commit in ("off", "local"):
             return f"synchronous_commit = {synchronous_commit}"
         return None

@@ -1,9 +1,4 @@
 ---
-- name: Reload systemd for Patroni's unit
-  ansible.builtin.systemd_service:
-    daemon_reload: true
-  when: not ansible_check_mode
-
 # Patroni also reloads PostgreSQL.
 - name: Reload Patroni
   ansible.builtin.systemd_service:

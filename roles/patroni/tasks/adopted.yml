@@ -15,13 +15,11 @@
   register: __patroni_read
   no_log: "{{ resilience_secure_logging | bool }}"
 
-- name: adopted | Let Patroni's unit read this file on a new member
-  fraiseql.resilience.files:
+- name: adopted | Let Debian's unit of Patroni read this file on a new member
+  fraiseql.resilience.owned_files:
     files:
-      - {dest: /etc/systemd/system/patroni.service.d, directory: true, mode: "0755"}
-      - {dest: /etc/systemd/system/patroni.service.d/resilience.conf, template: unit.conf.j2}
-  notify: Reload systemd for Patroni's unit
-  when: __patroni_is_new and resilience_patroni_unit == 'patroni.service'
+      - {dest: /etc/patroni/config.yml, state: link, src: "{{ resilience_patroni_config }}"}
+  when: __patroni_is_new and resilience_patroni_unit == 'patroni.service' and resilience_patroni_config != '/etc/patroni/config.yml'
 
 - name: adopted | Write the password for Patroni's REST API
   fraiseql.resilience.files:
