@@ -13,3 +13,4 @@ minor_changes:
 bugfixes:
   - health - agents reload on one host after the other.
   - pgbackrest - the server also listens on IPv6 if the host has such an address.
+  - observer - a commit right before an immediate shutdown no longer counts as acknowledged without its standby.

@@ -179,7 +179,7 @@ FIGURES = (
     Figure("unit_exposure_max", "points",
            "systemd-analyze security: highest exposure of a service (scale 0 to 10)", limit(4.0)),
     Figure("chaos_points", "points",
-           "operations killed after each task and run again: 1 if the cluster was complete, else 0",
+           "operations killed after each task: 1 if the cluster was complete, else 0",
            limit(1), least=True),
     Figure("chaos_moments", "moments",
            "operations killed within a task and run again: 1 if the cluster was complete, else 0",

@@ -55,6 +55,8 @@ from pathlib import Path
 import psycopg2
 
 LEDGER_VERSION = 1
+#: The warning of a server that stops at once. It can arrive together with the answer to a complete commit.
+CRASHING = "terminating connection due to immediate shutdown"
 INSERT = """
 INSERT INTO resilience.probe (run, client, seq) VALUES (%s, %s, %s)
 RETURNING pg_current_wal_insert_lsn()::text, host(inet_server_addr()),
@@ -234,7 +236,7 @@ class Client:
         PostgreSQL sends a notice when the wait for a standby is cancelled. This INSERT causes no other notice, so the
         text may be in any language. Only a server that crashes right after its answer sends one, too.
         """
-        notices = [str(notice) for notice in self.connection.notices if "terminating connection" not in str(notice)]
+        notices = [str(notice) for notice in self.connection.notices if CRASHING not in str(notice)]
         if notices:
             return notices[-1].strip().splitlines()[0][:160]
         if synchronous_commit in ("off", "local"):

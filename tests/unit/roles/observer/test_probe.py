@@ -206,6 +206,14 @@ def test_the_servers_error_decides_the_outcome(start: t.Callable[..., Probe], mo
     assert "\n" not in probe.attempts(outcome)[0]["error"]
 
 
+def test_a_commit_before_an_immediate_shutdown_is_safe(start: t.Callable[..., Probe]) -> None:
+    probe = start()
+    probe.mood("stops at once")
+    probe.until_all_acked()
+    probe.stop()
+    assert probe.attempts("acked_unsafe") == []
+
+
 @pytest.mark.parametrize(
     ("mood", "why"), [("unsafe", "canceling wait"), ("not waited for", "synchronous_commit = local")]
 )

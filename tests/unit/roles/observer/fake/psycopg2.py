@@ -69,6 +69,8 @@ class Cursor:
             self._connection.notices.append(
                 "WARNING:  canceling wait for synchronous replication due to user request\n"
             )
+        if mood == "stops at once":
+            self._connection.notices.append("WARNING:  terminating connection due to immediate shutdown command\n")
         self._row = ("0/%X" % (seq * 16 + 16), "198.18.1.11", "00000001", "local" if mood == "not waited for" else "on")
         with (_folder() / "rows").open("a") as rows:
             rows.write(f"{client} {seq}\n")
