@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import abc
 import json
 import typing as t
 from dataclasses import dataclass
@@ -34,7 +35,7 @@ INVENTORY = {
 
 
 @dataclass(frozen=True)
-class PatroniCluster(Cluster):
+class PatroniCluster(Cluster, abc.ABC):
     """A subclass writes Patroni's configuration. The inventory names this file and the unit."""
 
     killed_at: str = "/etc/fraiseql-resilience/patroni.authorization"
@@ -51,8 +52,9 @@ class PatroniCluster(Cluster):
         self.configure(lab, host)
         self.shell(lab, host, f"systemctl daemon-reload; systemctl start {self.inventory['resilience_patroni_unit']}")
 
+    @abc.abstractmethod
     def configure(self, lab: Lab, host: str) -> None:
-        raise NotImplementedError
+        """Write Patroni's file and unit on a host."""
 
     def extend(self, lab: Lab, host: str, config: t.Mapping[str, t.Any]) -> None:
         file = self.inventory["resilience_patroni_config"]

@@ -92,7 +92,7 @@ def test_a_killed_adoption_continues_and_no_transaction_fails(site: Site, record
         adopting = site.command("site", "-e resilience_adopt=lab")
         with (FOLDER / "killed.log").open("w", encoding="utf-8") as log:
             run = subprocess.Popen(adopting, shell=True, cwd=TOP, stdout=log, stderr=log, start_new_session=True)
-        written = f"ls {site.cluster.killed_at} || true"
+        written = f"test ! -e {site.cluster.killed_at} || echo written"
         eventually(lambda: run.poll() is not None or site.shell(PRIMARY, written), seconds=SECONDS)
         assert run.poll() is None, (FOLDER / "killed.log").read_text(encoding="utf-8")[-5000:]
         os.killpg(run.pid, signal.SIGKILL)

@@ -27,7 +27,10 @@ catch() { # FAMILY RANGE
 # All podman networks in the range need the route, also those that no lab created.
 release() { # FAMILY RANGE PATTERN
   local subnets
-  subnets=$(podman network ls --quiet | xargs --no-run-if-empty podman network inspect --format '{{range .Subnets}}{{.Subnet}} {{end}}') || true
+  subnets=$(podman network ls --quiet | xargs --no-run-if-empty podman network inspect --format '{{range .Subnets}}{{.Subnet}} {{end}}') || {
+    echo "The route for $2 stays, because podman could not list its networks" >&2
+    return 0
+  }
   if ! grep -qE "$3" <<<"$subnets" && caught "$1" "$2"; then
     ip "$1" route del unreachable "$2" metric 4000000
     echo "route: $2"

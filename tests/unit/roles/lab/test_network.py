@@ -34,7 +34,8 @@ ls) for name in $(ls "$STATE/networks"); do
     case "$all" in *label=*=*) grep -q "label=${all##*=}" "$STATE/networks/$name" || continue ;; esac
     echo "$name"
   done ;;
-inspect) for name in "${@:5}"; do cut -d' ' -f1 "$STATE/networks/$name"; done ;;
+inspect) [ ! -e "$STATE/broken" ] || exit 125
+  for name in "${@:5}"; do cut -d' ' -f1 "$STATE/networks/$name"; done ;;
 create) [ -e "$STATE/route" ] || exit 9; subnet=${all#*--subnet }
   echo "${subnet%% *} label=${name}" >"$STATE/networks/$name"; echo "network add $name" >>"$STATE/log" ;;
 rm) rm "$STATE/networks/$name"; echo "network del $name" >>"$STATE/log" ;;
@@ -85,6 +86,14 @@ def test_ipv6_has_its_own_route_while_a_network_needs_it(machine: Machine) -> No
     assert machine.log == ["route add", "route-6 add", "network add one", "network del one", "route del"]
     (machine.folder / "networks" / "other").unlink()
     assert machine.run("down") == ["route: 2001:2::/48"]
+
+
+def test_the_route_stays_if_podman_cannot_list_the_networks(machine: Machine) -> None:
+    machine.run("up")
+    machine.foreign("somebodys", "198.19.4.0/24")
+    (machine.folder / "broken").touch()
+    machine.run("down")
+    assert machine.log[-1] == "network del one"
 
 
 def test_a_second_run_changes_nothing(machine: Machine) -> None:
