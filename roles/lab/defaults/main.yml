@@ -8,6 +8,9 @@ lab_directory: .lab
 lab_subnet: 198.18.0.0/16
 # Debian release of the hosts, trixie (13) or bookworm (12).
 lab_debian_release: trixie
+# Whether the hosts get PostgreSQL 18 and the newest pgBackRest, Patroni and Prometheus from Debian testing. It needs trixie, whose
+# PostgreSQL 17 stays installed. Choose it when you create the lab.
+lab_newer_versions: false
 # Debian mirror for the image. Empty for the mirror of this machine.
 lab_debian_mirror: ""
 # Base image from a registry, such as docker.io/library/debian:trixie. Empty to build it with mmdebstrap.

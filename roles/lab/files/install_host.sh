@@ -1,5 +1,7 @@
 #!/bin/sh
 # Runs in a container of the base image, and turns it into a host of the lab: install_host.sh PACKAGE...
+#
+# A PACKAGE such as patroni/forky comes from Debian's next release, with the libraries that it needs.
 set -eu
 here=$(dirname "$0")
 export DEBIAN_FRONTEND=noninteractive
@@ -13,7 +15,8 @@ echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab
 printf 'path-exclude=/usr/share/%s/*\n' doc man info locale >>/etc/dpkg/dpkg.cfg.d/lab
 
 apt-get update --quiet
-apt-get install --yes --quiet --no-install-recommends "$@"
+printf '%s\n' "$@" | grep -v / | xargs apt-get install --yes --quiet --no-install-recommends
+case $* in */forky*) printf '%s\n' "$@" | grep / | xargs sh "$here/install_newer.sh" ;; esac
 apt-get clean
 rm /usr/sbin/policy-rc.d
 

@@ -33,6 +33,12 @@ argument_specs:
         type: str
         choices: [bookworm, trixie]
         default: trixie
+      lab_newer_versions:
+        description:
+          - Whether the hosts get PostgreSQL 18 and the newest pgBackRest, Patroni and Prometheus from Debian testing.
+          - It needs trixie, whose PostgreSQL 17 stays installed. Choose it when you create the lab.
+        type: bool
+        default: false
       lab_debian_mirror:
         description: Debian mirror for the image. Empty for the mirror of this machine.
         type: str

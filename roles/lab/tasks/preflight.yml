@@ -15,6 +15,12 @@
       198.19.0.0/16; bookworm or trixie; root, sudo or su
     kind: input
 
+- name: preflight | Check that Debian testing fits the release
+  fraiseql.resilience.require:
+    that: lab_debian_release == 'trixie' or not lab_newer_versions | bool
+    message: "lab_newer_versions needs the lab_debian_release trixie, not {{ lab_debian_release }}"
+    kind: input
+
 - name: preflight | Check that lab_directory has no other files
   fraiseql.resilience.require:
     that: lab_record is exists or lab_path is not exists or (query('ansible.builtin.fileglob', lab_path ~ '/*') | length == 0)

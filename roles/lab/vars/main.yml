@@ -67,12 +67,16 @@ lab_application_hosts: [repo-a, store-b]
 lab_identity: >-
   {{ {'name': lab_name, 'subnet': lab_subnet, 'release': lab_debian_release} | combine({'monitoring': true} if lab_monitoring | bool else {})
      | combine({'login': lab_login} if lab_login != 'root' else {}, {'jump_host': true} if lab_jump_host | bool else {},
-               {'ipv6': true} if lab_ipv6 | bool else {}) }}
+               {'ipv6': true} if lab_ipv6 | bool else {}, {'newer_versions': true} if lab_newer_versions | bool else {}) }}
 # User that Ansible logs in as.
 lab_user: "{{ 'root' if lab_login == 'root' else 'ops' }}"
 
 # Packages of all hosts. The hosts cannot reach a mirror, so the image contains all packages that the other roles install.
-lab_packages: "{{ lab_packages_always + (lab_packages_monitoring if lab_monitoring | bool else []) }}"
+lab_packages: >-
+  {{ lab_packages_always + (lab_packages_monitoring if lab_monitoring | bool else [])
+     + (lab_packages_newer | product(['forky']) | map('join', '/') if lab_newer_versions | bool else []) }}
+lab_packages_newer: "{{ ['postgresql-' ~ lab_newer_postgresql, 'patroni', 'pgbackrest'] + (['prometheus'] if lab_monitoring | bool else []) }}"
+lab_newer_postgresql: 18
 lab_packages_monitoring:
   - prometheus
   - prometheus-alertmanager
@@ -119,8 +123,8 @@ lab_packages_always:
   - zstd
 # Everything that changes the image. Its hash is in the image's tag.
 lab_recipe: >-
-  {{ [lab_image, lab_packages | join(' ')] + query('ansible.builtin.file', 'build_image.sh', 'install_host.sh', 'prepare_store.sh',
-     'store_policy.json', 'minio.service') }}
+  {{ [lab_image, lab_packages | join(' ')] + query('ansible.builtin.file', 'build_image.sh', 'install_host.sh', 'install_newer.sh',
+     'prepare_store.sh', 'store_policy.json', 'minio.service') }}
 lab_image_name: "localhost/fraiseql-resilience-lab:{{ lab_debian_release }}-{{ (lab_recipe | to_json | hash('sha256'))[:12] }}"
 
 # The path of a Unix socket has 104 bytes at most, and SSH needs 58 of them.
