@@ -8,23 +8,17 @@ from __future__ import annotations
 import base64
 import contextlib
 import dataclasses
-import json
 import re
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import Wanted
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.patroni_rules import Patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_yaml
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import USER, Api
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, ResilienceError
 
 ANSWER_SECONDS = 30.0
-#: Patroni's package depends on this library. Root does not read the file, because the user postgres may own it.
-AS_JSON = """
-import json, os, sys, yaml
-print(json.dumps(dict(yaml.safe_load(open(os.open(sys.argv[1], os.O_NOFOLLOW)))), default=str))
-"""
-AS_YAML = "import json, sys, yaml; yaml.safe_dump(json.load(sys.stdin), sys.stdout, sort_keys=False)"
 
 
 def read(wanted: Wanted, run: Runner) -> Patroni | None:
@@ -61,9 +55,9 @@ def _of_unit(shown: str, run: Runner) -> Patroni:
 
 def config_in(path: str, run: Runner) -> dict[str, t.Any]:
     """The content of Patroni's file; empty if the user postgres cannot read it."""
-    done = run(["/usr/bin/python3", "-Ic", AS_JSON, path], timeout=ANSWER_SECONDS, user=USER, check=False)
-    return dict(json.loads(done.stdout)) if done.rc == 0 else {}
-
-
-def as_yaml(config: t.Mapping[str, t.Any], run: Runner) -> str:
-    return run(["/usr/bin/python3", "-Ic", AS_YAML], timeout=ANSWER_SECONDS, stdin=json.dumps(config)).stdout
+    # Root does not read the file, because the user postgres may own it.
+    read_without_link = ["dd", f"if={path}", "iflag=nofollow", "status=none"]
+    try:
+        return patroni_yaml.load(run(read_without_link, timeout=ANSWER_SECONDS, user=USER).stdout, run)
+    except CommandError:
+        return {}

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.originals import Originals
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.patroni_rules import Patroni, Rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.steps import COMMAND_SECONDS
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni, patroni_yaml
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import old_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
@@ -62,6 +62,6 @@ def _restore_file(kept: Originals, now: Patroni, rules: Rules, run: Runner) -> N
     wanted = patroni_rules.undone_file(before, now.config, rules)
     # Only the original has the operator's comments.
     if wanted != patroni_rules.undone_file(before, before, {}):
-        file = dataclasses.replace(file, content=base64.b64encode(patroni_facts.as_yaml(wanted, run).encode()).decode())
+        file = dataclasses.replace(file, content=base64.b64encode(patroni_yaml.dump(wanted, run).encode()).decode())
     old_files.write(now.path, file)
     run(["systemctl", "reload", now.unit], timeout=COMMAND_SECONDS)

@@ -11,6 +11,7 @@ import typing as t
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_yaml
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import Engine
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.rest import Ask, ask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
@@ -26,8 +27,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 CONFIG = "/etc/patroni/config.yml"
 #: Root does not run patronictl, because this user may own the configuration.
 USER = "postgres"
-#: Patroni's package depends on this library.
-AS_JSON = "import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout)"
 #: ``patronictl remove`` wants this sentence as its confirmation.
 AWARE = "Yes I am aware"
 #: Its message if the cluster has a leader, and the seconds until the next attempt.
@@ -227,7 +226,7 @@ def pause(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) ->
 def keep_dynamic(cluster: str, data_dir: str, *, run: Runner, config: str) -> None:
     """Copy the configuration in etcd into restored data. Without one in etcd, Patroni would use the backup's copy."""
     shown = run(["patronictl", "--config-file", config, "show-config", cluster], timeout=30, user=USER).stdout
-    dynamic = json.loads(run(["/usr/bin/python3", "-Ic", AS_JSON], timeout=30, stdin=shown).stdout)
+    dynamic = patroni_yaml.load(shown, run)
     # An earlier run may have removed the configuration from etcd already.
     if dynamic:
         owned_files.write(
