@@ -86,7 +86,7 @@ def named_in(path: Path) -> tuple[Path, ...]:
     """Return the playbooks, tasks and roles that a file names."""
     text, found = path.read_text(encoding="utf-8"), []
     for name in set(re.findall(r"fraiseql\.resilience\.(\w+)", text)):
-        found += [one for part in ("tasks", "defaults", "vars") for one in (TOP / "roles" / name / part).glob("*.yml")]
+        found += [one for part in ("tasks", "defaults", "vars") for one in (TOP / "roles" / name / part).rglob("*.yml")]
     for name in set(re.findall(r"[\w./-]+\.yml", text)):
         found += [one for folder in (path.parent, PLAYBOOKS) if (one := (folder / name).resolve()).is_file()]
     # The names of some included files contain the engine or the scenario.

@@ -72,7 +72,7 @@ def units(tmp_path_factory: pytest.TempPathFactory) -> dict[Path, Path]:
         {"source": str(path), "dest": place, "text": f"{{{{ lookup('ansible.builtin.template', '{path}') }}}}"}
         for path, place in dests.items()
     ]
-    variables = [str(path) for kind in ("defaults", "vars") for path in sorted(ROLES.glob(f"[!l]*/{kind}/main.yml"))]
+    variables = [str(path) for kind in ("defaults", "vars") for path in sorted(ROLES.glob(f"[!l]*/{kind}/**/*.yml"))]
     write = {"ansible.builtin.copy": {"content": "{{ units | to_json }}\n", "dest": str(folder / "units.json")}}
     tasks = [{**write, "vars": {"units": wanted}}]
     play = {"hosts": "all", "gather_facts": False, "vars_files": variables, "tasks": tasks}

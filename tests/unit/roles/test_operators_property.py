@@ -116,7 +116,7 @@ def test_only_known_tasks_delete_stop_or_move_anything() -> None:
 def written_by(role: Path) -> set[str]:
     """Return the destination paths in a role's tasks and variables, as they are written there."""
     found = set()
-    for path in sorted([*role.glob("tasks/*.yml"), *role.glob("vars/*.yml")]):
+    for path in sorted([*role.glob("tasks/*.yml"), *role.glob("vars/**/*.yml")]):
         text = path.read_text(encoding="utf-8")
         for match in re.finditer(r"(?:\bdest'?|^ {4}path): *('[^']*'|\"[^\"]*\"|/[^,}\n]+)", text, re.MULTILINE):
             found.add(match.group(1).strip("'\" "))
