@@ -94,9 +94,8 @@ def _of_start(
     hosts: t.Mapping[str, Facts], servers: t.Mapping[str, Facts], primary: str, confirmations: int
 ) -> t.Iterator[str]:
     """Obstacles that count only before the first change."""
+    yield from _of_managed(hosts, servers)
     first = servers[primary]
-    if managed := [name for name in servers if hosts[name]["standing"] == "ours"]:
-        yield f"the collection already manages {', '.join(managed)}. A member that joins it must have no data"
     for name, server in servers.items():
         if name == primary or server["streams"]:
             continue
@@ -127,6 +126,17 @@ def _of_start(
         yield (
             f"{primary} uses pgBackRest, but the repository host does not have its stanza. Put the host with your"
             " backups into the group of repository hosts"
+        )
+
+
+def _of_managed(hosts: t.Mapping[str, Facts], servers: t.Mapping[str, Facts]) -> t.Iterator[str]:
+    """The playbook site has already refused hosts of a cluster with another name."""
+    if managed := [name for name in servers if hosts[name]["standing"] == "ours"]:
+        yield f"the collection already manages {', '.join(managed)}. A member that joins it must have no data"
+    elif taken := [name for name, facts in sorted(hosts.items()) if facts["standing"] == "ours"]:
+        yield (
+            f"{', '.join(taken)} already serves another cluster with the same name. Give each cluster its own name and"
+            " its own hosts"
         )
 
 

@@ -62,6 +62,22 @@
                or __resilience_adoption.primary not in __resilience_at_home | map(attribute='inventory_hostname')) else '' }}
       when: inventory_hostname == __resilience_speaker
 
+    # After the undo of an adoption, gateways and observers still know this cluster's members.
+    - name: adoption | Check that the host serves no other cluster with the same name
+      fraiseql.resilience.require:
+        that: __resilience_served | length == 0 or __resilience_served | intersect(__resilience_addresses) | length > 0
+        message: >-
+          {{ resilience_cluster }} cannot be adopted: {{ inventory_hostname }} already serves another cluster with the same name, at
+          {{ __resilience_served | join(', ') }}
+        kind: input
+        next_step: give each cluster its own name, and its own gateways and observers
+      vars:
+        __resilience_served: "{{ __resilience_known.stdout_lines | select('match', '\"address\": ') | map('split', '\"') | map(attribute=3) | unique }}"
+        __resilience_addresses: >-
+          {{ __resilience_members + __resilience_members | map('extract', hostvars) | selectattr('resilience_address', 'defined')
+             | map(attribute='resilience_address') | list }}
+      when: __resilience_adoption.adopts
+
     - name: adoption | Show what the adoption keeps and changes
       ansible.builtin.debug:
         msg: "{{ __resilience_adoption.notes }}"

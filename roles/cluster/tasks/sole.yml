@@ -7,6 +7,9 @@
       command -v runuser >/dev/null || echo 'no sbin'
       grep --no-filename --only-matching '"cluster": "[^"]*"' \
         {{ __resilience_root | quote }}/etc/fraiseql-resilience/*.json 2>/dev/null
+      grep --no-filename --only-matching '"address": "[^"]*"' \
+        {{ __resilience_root | quote }}/etc/fraiseql-resilience/gateway.json \
+        {{ __resilience_root | quote }}/etc/fraiseql-resilience/observer.json 2>/dev/null
       test -e {{ __resilience_root | quote }}/etc/fraiseql-resilience/adopted.json && echo adopted
       test -e {{ __resilience_root | quote }}/var/lib/fraiseql-resilience-adoption/unfinished && echo adopting
       true

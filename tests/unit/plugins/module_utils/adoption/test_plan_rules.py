@@ -43,6 +43,7 @@ REFUSED = {
     "belongs to another cluster": planned(repo={"repository": {"system_id": "8", "backups": 1}}),
     "does not have its stanza": planned(a={"uses_pgbackrest": True}),
     "repo has pgBackRest 2.45": planned(repo={"pgbackrest": "pgBackRest 2.45"}),
+    "repo already serves another cluster with the same name": planned(repo={"standing": "ours"}),
     "repo: its own reason": planned(repo={"obstacles": ["its own reason"]}),
     "no member has a PostgreSQL cluster": plan({"a": {"standing": "foreign", "obstacles": []}}, {}),
 }
