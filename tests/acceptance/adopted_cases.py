@@ -12,6 +12,7 @@ import json
 import subprocess
 import typing as t
 
+import failover_slot
 from foreign_site import Site
 from hand_made import PRIMARY, RULES
 from lab_hosts import eventually
@@ -84,6 +85,11 @@ def synchronous_standby_of_another_name(site: Site) -> None:
 def logical_slot(site: Site) -> None:
     assert site.sql(PRIMARY, "SELECT plugin FROM pg_replication_slots WHERE slot_name = 'changes'") == "pgoutput"
     assert any("logical" in line and "changes" in line for line in site.said["switchover"].splitlines())
+
+
+def slot_with_failover(site: Site) -> None:
+    failover_slot.demand_continued(site, PRIMARY, NEW)
+    assert "slot cdc" not in site.said["switchover"]
 
 
 def slot_of_pg_basebackup(site: Site) -> None:
@@ -208,11 +214,21 @@ def settings_of_autobase(site: Site) -> None:
     assert patroni(site, "config")["ttl"] == 30
 
 
+def newer_versions(site: Site) -> None:
+    assert {version.split(".")[0] for version in everywhere(site, "SHOW server_version")} == {"18"}
+    assert patroni(site, "primary")["patroni"]["version"] >= "4.1"
+
+
+def two_versions_side_by_side(site: Site) -> None:
+    older = "\\connect - - - 5440\nSELECT left(version(), 13), current_setting('archive_mode')"
+    assert {site.sql(host, older) for host in site.members} == {"PostgreSQL 17|off"}
+
+
 CASES: dict[str, list[t.Callable[[Site], None]]] = {
     "ready": [
         other_data_directory, other_port, other_cluster_name, md5_password_without_tls, local_peer_user, rejecting_rule,
         own_memory_and_limits, values_of_alter_system, synchronous_standby_of_another_name, logical_slot,
-        slot_of_pg_basebackup, other_archive, member_without_data,
+        slot_with_failover, slot_of_pg_basebackup, other_archive, member_without_data,
     ],
     "archive_mode_off": [
         archive_mode_off, debian_12, sudo_with_password_and_lecture, strict_umask_and_other_shell, noexec_on_tmp,
@@ -223,5 +239,6 @@ CASES: dict[str, list[t.Callable[[Site], None]]] = {
         thousands_of_tables, invalid_database, row_over_1_gb_as_text, preloaded_libraries,
     ],
     "debian_patroni": [own_etcd, unit_of_debians_patroni, pg_hba_in_etcd],
+    "upgraded": [newer_versions, two_versions_side_by_side],
     "autobase": [rest_api_with_password, settings_of_autobase],
 }  # fmt: skip

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import contextlib
 import json
+import os
+import signal
 import subprocess
 import typing as t
 from dataclasses import dataclass, field
@@ -15,7 +17,7 @@ from pathlib import Path
 import following
 import pytest
 from hand_made import PRIMARY, Cluster
-from lab_hosts import Lab
+from lab_hosts import TOP, Lab, eventually
 from labs import FOLDER, LAB, play
 from witness import Witness
 
@@ -25,6 +27,7 @@ OWN_LAB = {
 }  # fmt: skip
 #: A commit that waits longer has failed.
 PATIENCE = 10.0
+RUN_SECONDS = 1800
 FILES = "find /etc /usr/local -xdev -type f -print0 | sort -z | xargs -0 sha256sum"
 OWN_FILES = "shopt -s nullglob; cat $CONFIG/*.conf $CONFIG/conf.d/* /etc/pgbackrest{,/*}.conf /etc/patroni/*.yml"
 #: Lines of postgresql.auto.conf may change their order.
@@ -38,7 +41,10 @@ SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'physical' ORDER BY
 
 @dataclass(frozen=True)
 class Site:
-    """``original``: by member, its configuration before the adoption. ``said``: the last output of each playbook."""
+    """``original``: by member, its configuration before the adoption.
+
+    ``said``: the last output of each playbook, and ``lsn``, a position in the WAL before the adoption.
+    """
 
     lab: Lab
     cluster: Cluster
@@ -91,6 +97,18 @@ class Site:
         self.said[playbook] = done.stdout
         return done.stdout
 
+    def kill(self, playbook: str, options: str, when: str) -> None:
+        """Run a playbook, and kill it as soon as the shell's condition ``when`` is true on the first primary."""
+        log = FOLDER / "killed.log"
+        with log.open("w", encoding="utf-8") as out:
+            command = self.command(playbook, options)
+            run = subprocess.Popen(command, shell=True, cwd=TOP, stdout=out, stderr=out, start_new_session=True)
+        reached = f"if {when}; then echo reached; fi"
+        eventually(lambda: run.poll() is not None or self.shell(PRIMARY, reached), seconds=RUN_SECONDS)
+        assert run.poll() is None, log.read_text(encoding="utf-8")[-5000:]
+        os.killpg(run.pid, signal.SIGKILL)
+        run.wait()
+
     def writer(self) -> Witness:
         dsn = " ".join(f"{name}={value}" for name, value in self.cluster.client(PRIMARY).items())
         return Witness(self.lab, dsn, interval=0.05, patience=PATIENCE)
@@ -112,6 +130,7 @@ def built(cluster: Cluster) -> t.Iterator[Site]:
         site.play_lab("lab_up")
         cluster.build(site.lab)
         site.original.update(site.configuration())
+        site.said["lsn"] = site.sql(PRIMARY, "SELECT pg_logical_emit_message(true, 'test', 'built')")
         yield site
     finally:
         site.play_lab("lab_down")

@@ -12,6 +12,7 @@ from lab_hosts import Lab, eventually
 
 PRIMARY = "pg-a1"
 PASSWORD = "of-the-shop"
+NEWEST = "$(ls /usr/lib/postgresql | tail -n 1)"
 #: In this order, the third line refuses a role that the fourth would admit. The last line refuses all others.
 RULES = """\
 local all postgres peer
@@ -33,7 +34,7 @@ CREATE TABLE orders AS SELECT generate_series(1, 10000) AS id;
 """
 UNUSUAL = """
 CREATE TABLESPACE fast LOCATION '/var/lib/postgresql/fast';
-CREATE DATABASE german TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'de-DE';
+CREATE DATABASE german TEMPLATE template0 ENCODING UTF8 LOCALE_PROVIDER icu ICU_LOCALE 'de-DE';
 CREATE DATABASE dropped;
 UPDATE pg_database SET datconnlimit = -2 WHERE datname = 'dropped';
 \\connect shop
@@ -55,7 +56,7 @@ class Cluster:
     """``standbys``: made by pg_basebackup; other members stay empty. ``inventory``: what the inventory must say.
 
     ``lab``: how its hosts differ. ``killed_at``: the test kills the adoption when the primary has this file.
-    ``recovery``: the playbook that the test runs after the adoption, if any.
+    ``recovery``: the function of recoveries.py that runs after the adoption. ``consumed``: a failover slot exists.
     """
 
     name: str = "main"
@@ -71,9 +72,10 @@ class Cluster:
     lab: t.Mapping[str, t.Any] = field(default_factory=dict)
     killed_at: str = "$CONFIG/conf.d/resilience.conf"
     recovery: str = ""
+    consumed: bool = False
 
     def shell(self, lab: Lab, host: str, script: str, *arguments: str) -> str:
-        known = f"set -e; umask 022; cd /; V=$(ls /usr/lib/postgresql); export PGPORT={self.port}; DATA={self.data}"
+        known = f"set -e; umask 022; cd /; V={NEWEST}; export PGPORT={self.port}; DATA={self.data}"
         return lab.said(host, f"{known}; CONFIG=/etc/postgresql/$V/{self.name}; {script}", *arguments)
 
     def sql(self, lab: Lab, host: str, script: str) -> str:
@@ -129,7 +131,7 @@ class Cluster:
 
 
 def tuned(lab: Lab, cluster: Cluster) -> None:
-    """Settings by ALTER SYSTEM, a synchronous standby, and a logical slot."""
+    """Settings by ALTER SYSTEM, a synchronous standby, and two logical slots."""
     # On each member, because a rewind copies the primary's values.
     for host in (PRIMARY, *cluster.standbys):
         cluster.sql(lab, host, "ALTER SYSTEM SET random_page_cost = 1.5;\nSELECT pg_reload_conf();")
@@ -138,6 +140,7 @@ def tuned(lab: Lab, cluster: Cluster) -> None:
         ALTER SYSTEM SET archive_timeout = '1h';
         SELECT pg_reload_conf();
         SELECT pg_create_logical_replication_slot('changes', 'pgoutput');
+        SELECT pg_create_logical_replication_slot('cdc', 'test_decoding', failover => true);
     """)  # fmt: skip
 
 
@@ -175,12 +178,12 @@ CLUSTERS = {
     "ready": Cluster(
         name="shop", port=5433, data="/srv/pg/shop", standbys=("pg-a2",), after=tuned, recovery="failover",
         settings=f"archive_mode = on\narchive_command = '{COPY}'\nwal_level = logical\nmax_connections = 300\n"
-        "shared_buffers = 96MB\nwork_mem = 7MB\nssl = off\n",
+        "shared_buffers = 96MB\nwork_mem = 7MB\nssl = off\nsync_replication_slots = on\nhot_standby_feedback = on\n",
         inventory={
             "resilience_postgresql_cluster_name": "shop", "resilience_postgresql_port": 5433,
             "resilience_postgresql_data_directory": "/srv/pg/shop", "postgresql_archive_also": COPY,
         },
-        killed_at="$CONFIG/conf.d/replication.conf",
+        killed_at="$CONFIG/conf.d/replication.conf", consumed=True,
     ),
     "archive_mode_off": Cluster(
         archives=False,
@@ -189,7 +192,7 @@ CLUSTERS = {
     "pgbackrest_in_use": Cluster(
         settings="archive_mode = on\narchive_command = 'pgbackrest --stanza=theirs archive-push %p'\n"
         "shared_preload_libraries = 'pg_stat_statements, auto_explain'\n",
-        wal="/srv/wal", before=with_repository, after=unusual, standbys=("pg-a2",), recovery="restore",
+        wal="/srv/wal", before=with_repository, after=unusual, standbys=("pg-a2",), recovery="restore_of_the_past",
         inventory={
             "resilience_stanza": "theirs", "pgbackrest_repo1_path": "/srv/backups", "pgbackrest_repo1_encrypted": False,
             "resilience_neighbours": ["/srv/reports"],

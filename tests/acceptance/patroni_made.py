@@ -130,12 +130,26 @@ WantedBy=multi-user.target
         })  # fmt: skip
 
 
+def with_older_cluster(lab: Lab, cluster: Cluster) -> None:
+    """As after an upgrade: the older cluster has the same name, and another port."""
+    for host in (PRIMARY, *cluster.standbys):
+        cluster.shell(lab, host, "pg_createcluster 17 main -p 5440 --start")
+
+
 CLUSTERS = {
     "debian_patroni": OfDebian(
-        standbys=("pg-a2",),
+        standbys=("pg-a2",), recovery="failover_by_patroni",
         inventory={
             **INVENTORY, "resilience_patroni_config": "/etc/patroni/17-main.yml",
             "resilience_patroni_unit": "patroni@17-main.service",
+        },
+    ),
+    "upgraded": OfDebian(
+        after=with_older_cluster, lab={"lab_newer_versions": True},
+        inventory={
+            **INVENTORY, "resilience_patroni_config": "/etc/patroni/18-main.yml",
+            "resilience_patroni_unit": "patroni@18-main.service",
+            "resilience_neighbours": ["/var/lib/postgresql/17/main"],
         },
     ),
     "autobase": OfAutobase(

@@ -8,26 +8,22 @@ Each cluster gets a new lab. Its tests run in their order.
 
 from __future__ import annotations
 
-import os
 import re
-import signal
-import subprocess
 import typing as t
 
+import failover_slot
 import following
 import hand_made
 import patroni_made
 import pytest
+import recoveries
 import surprises
 from adopted_cases import CASES
 from foreign_site import Site, built
 from hand_made import PRIMARY
-from lab_hosts import TOP, eventually
-from labs import FOLDER
-from rounds import Bench
+from lab_hosts import eventually
 
 CLUSTERS = {**hand_made.CLUSTERS, **patroni_made.CLUSTERS}
-SECONDS = 1800
 TUNING = """
 SELECT current_setting(name)
   FROM unnest('{max_connections,shared_buffers,wal_level,work_mem,random_page_cost}'::text[]) AS name
@@ -89,14 +85,7 @@ def test_check_mode_shows_the_plan_and_changes_nothing(site: Site, record_proper
 def test_a_killed_adoption_continues_and_no_transaction_fails(site: Site, record_property: Record) -> None:
     tuning = site.ask(TUNING)
     with site.writer() as writer:
-        adopting = site.command("site", "-e resilience_adopt=lab")
-        with (FOLDER / "killed.log").open("w", encoding="utf-8") as log:
-            run = subprocess.Popen(adopting, shell=True, cwd=TOP, stdout=log, stderr=log, start_new_session=True)
-        written = f"test ! -e {site.cluster.killed_at} || echo written"
-        eventually(lambda: run.poll() is not None or site.shell(PRIMARY, written), seconds=SECONDS)
-        assert run.poll() is None, (FOLDER / "killed.log").read_text(encoding="utf-8")[-5000:]
-        os.killpg(run.pid, signal.SIGKILL)
-        run.wait()
+        site.kill("site", "-e resilience_adopt=lab", when=f"test -e {site.cluster.killed_at}")
         site.succeed("site")
         assert writer.process.poll() is None
     record_property("adoption_failed_transactions", writer.failed())
@@ -133,6 +122,8 @@ def test_backups_begin_after_a_restart_if_archive_mode_was_off(site: Site, recor
 
 
 def test_the_playbooks_work(site: Site) -> None:
+    if site.cluster.consumed:
+        failover_slot.leave_unread(site, PRIMARY, "pg-a2")
     for playbook in ("backup", "verify", "switchover"):
         site.succeed(playbook, "-e resilience_candidate=pg-a2")
     assert site.ask("SELECT pg_is_in_recovery()")["pg-a2"] == "f"
@@ -159,29 +150,20 @@ def test_what_is_special_about_the_cluster_still_holds(site: Site, name: str, re
 
 
 def test_the_cluster_recovers_to_its_first_primary(site: Site) -> None:
-    if site.cluster.recovery == "failover":
-        refused = site.run("adoption_undo")
-        assert refused.returncode != 0 and "earlier configuration fits only that role" in refused.stdout
-        site.shell("pg-a2", f"systemctl kill --signal=KILL postgresql@$V-{site.cluster.name}")
-        site.succeed("failover", f"-e resilience_candidate={PRIMARY}")
-        Bench(site.lab, FOLDER).lose_host("pg-b1")
-        site.play_lab("lab_up")
-        site.succeed("rejoin")
-        assert site.lab.client("SELECT 1", **site.cluster.client("pg-b1")).rows == [["1"]]
-    elif site.cluster.recovery == "restore":
-        site.succeed("restore", "-e resilience_restore_type=default -e resilience_restore_keep=false")
-        assert not site.cluster.wal or site.shell(PRIMARY, "readlink $DATA/pg_wal") == site.cluster.wal
+    if site.cluster.recovery:
+        getattr(recoveries, site.cluster.recovery)(site)
     if site.sql(PRIMARY, "SELECT pg_is_in_recovery()") == "t":
         site.succeed("switchover", f"-e resilience_candidate={PRIMARY}")
-    assert site.lab.client("INSERT INTO resilience.later DEFAULT VALUES", **site.cluster.client(PRIMARY)).error == ""
+    assert site.lab.client("CREATE TABLE resilience.recovered ()", **site.cluster.client(PRIMARY)).error == ""
 
 
-def test_the_undo_restores_the_original_configuration(site: Site) -> None:
+def test_a_killed_undo_continues_and_restores_the_original_configuration(site: Site) -> None:
     inventory = site.lab.directory / "inventory.yml"
     for host in set(site.lab.members) - set(site.members):
         site.shell(host, "systemctl stop 'postgresql@*' 'patroni*'")
         inventory.write_text(re.sub(rf"(?m)^ +{host}:.*\n", "", inventory.read_text(encoding="utf-8")))
     with site.writer() as writer:
+        site.kill("adoption_undo", "", when="test ! -e $CONFIG/conf.d/resilience.conf")
         site.succeed("adoption_undo")
     assert (writer.failed(), site.lost(writer)) == (0, set())
     site.cluster.await_standbys(site.lab)
