@@ -5,13 +5,11 @@
 
 from __future__ import annotations
 
-import json
-import subprocess
 import sys
-import typing as t
 from pathlib import Path
 
 from rounds import TOP, Bench, RoundFailed, Samples
+from series import Series
 
 #: Name and addresses differ from those of every other lab.
 NAME, SUBNET = "slow", "198.19.208.0/20"
@@ -28,47 +26,12 @@ def drilled(folder: Path, *scenarios: str, whole_cores: bool = False) -> dict[st
 
     :raises RoundFailed: the machine was not slow enough, or the series ended without a summary.
     """
-    folder.mkdir(parents=True, exist_ok=True)
-    variables = {
-        "lab_name": NAME, "lab_subnet": SUBNET, "lab_directory": str(folder / "lab"),
-        "resilience_cluster": "lab", "resilience_confirm": "lab",
-        "resilience_evidence_directory": str(folder / "evidence"),
-    }  # fmt: skip
-    play = [str(Path(sys.executable).parent / "ansible-playbook"), "-e", json.dumps(variables)]
-    down = [*play, "-i", "localhost,", "fraiseql.resilience.lab_down"]
-    series = [
-        sys.executable, str(TOP / "scripts/drill_series.py"), "--lab", str(folder / "lab"),
-        "--evidence", str(folder / "evidence"), *scenarios, "--", *play,
-    ]  # fmt: skip
-    load = [
-        sys.executable,
-        str(TOP / "tests/load/slow_machine.py"),
-        "--lab",
-        NAME,
-        "--report",
-        str(folder / "load.json"),
-        *(["--whole-cores"] if whole_cores else []),
-    ]
-    subprocess.run(down, cwd=TOP, check=True)
-    (folder / "load.json").unlink(missing_ok=True)
-    try:
-        subprocess.run([*load, "--", *series], cwd=TOP, check=False)
-    finally:
-        subprocess.run(down, cwd=TOP, check=True)
-    summaries = sorted((folder / "evidence").glob("*-drills-lab*/summary.json"), key=lambda path: path.stat().st_mtime)
-    if not (folder / "load.json").exists() or not summaries:
-        raise RoundFailed("the drills did not run on a slow machine; the reason stands above")
-    found: dict[str, t.Any] = json.loads(summaries[-1].read_text(encoding="utf-8"))
-    return by_scenario(found["drills"])
-
-
-def by_scenario(rows: t.Sequence[t.Mapping[str, str]]) -> dict[str, str]:
-    """Return the verdict of each drill. A failback has a row of its own, but belongs to the drill before it."""
-    verdicts: dict[str, str] = {}
-    drill = ""
-    for row in rows:
-        if row["scenario"] != "failback":
-            drill = row["scenario"]
-        if verdicts.get(drill, "passed") == "passed":
-            verdicts[drill] = row["verdict"]
+    report = folder / "load.json"
+    report.unlink(missing_ok=True)
+    load = [sys.executable, str(TOP / "tests/load/slow_machine.py"), "--lab", NAME, "--report", str(report)]
+    series = Series(folder, {"lab_name": NAME, "lab_subnet": SUBNET})
+    with series.on_new_lab():
+        verdicts = series.run(*scenarios, within=[*load, *(["--whole-cores"] if whole_cores else []), "--"])
+    if not report.exists():
+        raise RoundFailed("the drills did not run on a slow machine; the reason is above")
     return verdicts

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import psutil
 import pytest
+import series
 import slow_machine
-import slow_series
 from lab_hosts import eventually
 
 
@@ -65,7 +65,7 @@ def test_the_load_ends_when_its_program_is_killed() -> None:
 
 def test_a_failback_counts_as_a_part_of_its_drill() -> None:
     rows = [("region_lost", "passed"), ("failback", "failed"), ("ransomware", "failed"), ("failback", "passed")]
-    found = slow_series.by_scenario([{"scenario": scenario, "verdict": verdict} for scenario, verdict in rows])
+    found = series.by_scenario([{"scenario": scenario, "verdict": verdict} for scenario, verdict in rows])
     assert found == {"region_lost": "failed", "ransomware": "failed"}
 
 
