@@ -24,7 +24,7 @@ lab_cluster: lab
 lab_login: root
 # Whether the hosts accept SSH only from a jump host, which is a seventh container. Choose it when you create the lab.
 lab_jump_host: false
-# Whether the names of the cluster's hosts have only IPv6 addresses. Network faults then have no effect. Choose it when you create the lab.
+# Whether the names of the cluster's hosts have only IPv6 addresses. Choose it when you create the lab.
 lab_ipv6: false
 # Seconds that a host may take to boot.
 lab_boot_timeout: 300

@@ -31,16 +31,22 @@ heal() {
   done
 }
 
-# drop TABLE HOST EXPRESSION: the host drops packets from and to matching addresses, for example "!= { 198.18.1.11 }".
+# drop TABLE HOST IPV4 IPV6: the host drops packets from and to matching addresses, for example "!= { 198.18.1.11 }".
 drop() {
   in_host "$2" -f - <<NFT
 table inet $1 {
-  chain incoming { type filter hook input priority -300; ip saddr $3 drop; }
-  chain outgoing { type filter hook output priority -300; ip daddr $3 drop; }
+  chain incoming { type filter hook input priority -300; ip saddr $3 drop; ${4:+ip6 saddr $4 drop;} }
+  chain outgoing { type filter hook output priority -300; ip daddr $3 drop; ${4:+ip6 daddr $4 drop;} }
 }
 NFT
 }
 listed() { printf '%s, ' "${@#*:}" | sed 's/, $//'; }
+# The IPv6 addresses of those hosts that run; empty in a lab without IPv6.
+listed_ipv6() {
+  local hosts=("${@%:*}")
+  { podman container inspect --format '{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}' "${hosts[@]/#/$lab-}" 2>/dev/null || true; } |
+    xargs | tr ' ' ,
+}
 
 case $verb in
 cut | part)
@@ -49,12 +55,15 @@ cut | part)
   table=lab_cut_$$_$(date +%s)
   setsid "$0" heal-later "$lab" "$seconds" "$table" "$@" </dev/null >/dev/null 2>&1 &
   if [ "$verb" = part ]; then
-    drop "$table" "${1%:*}" "{ $(listed "${@:2}") }"
+    ipv6=$(listed_ipv6 "${@:2}")
+    drop "$table" "${1%:*}" "{ $(listed "${@:2}") }" "${ipv6:+"{ $ipv6 }"}"
     echo "${1%:*}: parted from ${*:2} for $seconds s at most"
     exit
   fi
+  ipv6=$(listed_ipv6 "$@")
   for pair in "$@"; do
-    drop "$table" "${pair%:*}" "!= { 127.0.0.0/8, $(listed "$@") }"
+    # Neighbours find each other with link-local and multicast addresses.
+    drop "$table" "${pair%:*}" "!= { 127.0.0.0/8, $(listed "$@") }" "${ipv6:+"!= { ::1, fe80::/10, ff00::/8, $ipv6 }"}"
     echo "${pair%:*}: cut off for $seconds s at most"
   done
   ;;

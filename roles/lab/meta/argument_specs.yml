@@ -116,9 +116,7 @@ argument_specs:
         type: bool
         default: false
       lab_ipv6:
-        description: >-
-          Whether the names of the cluster's hosts have only IPv6 addresses. Network faults then have no effect. Choose it when you
-          create the lab.
+        description: Whether the names of the cluster's hosts have only IPv6 addresses. Choose it when you create the lab.
         type: bool
         default: false
       lab_compile_once:
