@@ -129,7 +129,9 @@ class Primary:
         kind, restart_lsn, _timeline = (
             self.ask(f'READ_REPLICATION_SLOT "{slot}"', replication="true").strip().split("|")
         )
-        if restart_lsn:
+        # A slot that idle_replication_slot_timeout has invalidated still has its position.
+        status = f"SELECT wal_status FROM pg_catalog.pg_replication_slots WHERE slot_name = '{slot}'"
+        if restart_lsn and self.ask(status).strip() != "lost":
             return
         if kind:
             self.ask(f'DROP_REPLICATION_SLOT "{slot}"', replication="true")

@@ -73,6 +73,8 @@ TIMELINE_HISTORY :timeline;
 """
 #: Name of a removed segment in the primary's error, in any language. A path or a quoted name belongs to another error.
 REMOVED = re.compile(r"(?<!\S)[0-9A-F]{24}(?![\w.\"])")
+#: PostgreSQL 18 says this about a slot that has lost its WAL, or was idle for too long.
+INVALIDATED = "can no longer access replication slot"
 
 SEGMENT = re.compile(r"[0-9A-F]{24}\Z")
 #: Name of a complete segment in the archive. An incomplete file has a longer name.
@@ -227,7 +229,7 @@ class Receiver:
         if removed and held:
             # The repositories have this WAL: PostgreSQL removes no segment before it is archived.
             self.keep(receiver_fork.Stray(held), f"{answer.source.name} has removed the WAL that follows")
-        elif removed or (answer.slot == "" and self.refused):
+        elif removed or INVALIDATED in complaint or (answer.slot == "" and self.refused):
             # A slot stays unusable without WAL, or when it begins at removed WAL. Create it again. This loses nothing.
             self.change_slot(slot, "--drop-slot")
             self.change_slot(slot, "--create-slot", "--if-not-exists")
