@@ -52,32 +52,44 @@
     table_passphrase: "{{ lookup('ansible.builtin.password', '/dev/null', length=40, chars=['ascii_letters', 'digits']) }}"
   no_log: true
 
-- name: table_restored | Copy the tables out of a temporary restore of the cluster
-  fraiseql.resilience.restored_table:
-    state: extracted
-    table: "{{ resilience_table }}"
-    time: "{{ time }}"
-    present: "{{ present }}"
-    # The search has seen the table in the WAL.
-    existed: "{{ asked_time | length == 0 or resilience_table_existed | default(false) }}"
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repo: "{{ window.target.repo }}"
-    set: "{{ window.target.set }}"
-    timeline: "{{ window.target.timeline }}"
-    passphrase: "{{ table_passphrase }}"
-    directory: "{{ resilience_verify_directory | default(omit) }}"
-  delegate_to: "{{ resilience_verify_host | default(repository) }}"
-  register: extracted
+- name: table_restored | Move the rows to the primary through the repository
+  block:
+    - name: table_restored | Copy the tables out of a temporary restore of the cluster
+      fraiseql.resilience.restored_table:
+        state: extracted
+        table: "{{ resilience_table }}"
+        time: "{{ time }}"
+        present: "{{ present }}"
+        # The search has seen the table in the WAL.
+        existed: "{{ asked_time | length == 0 or resilience_table_existed | default(false) }}"
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        repo: "{{ window.target.repo }}"
+        set: "{{ window.target.set }}"
+        timeline: "{{ window.target.timeline }}"
+        passphrase: "{{ table_passphrase }}"
+        directory: "{{ resilience_verify_directory | default(omit) }}"
+      delegate_to: "{{ resilience_verify_host | default(repository) }}"
+      register: extracted
 
-- name: table_restored | Load the restored rows and compare them with the current rows
-  fraiseql.resilience.restored_table:
-    state: loaded
-    table: "{{ extracted.definitions | list }}"
-    time: "{{ time }}"
-    owner: "{{ resilience_table_owner | default(omit, true) }}"
-    references: "{{ resilience_table_references | default(false) }}"
-    extracted: "{{ extracted }}"
-    passphrase: "{{ table_passphrase }}"
-  delegate_to: "{{ cluster.primary }}"
-  register: loaded
-  when: not ansible_check_mode
+    - name: table_restored | Load the restored rows and compare them with the current rows
+      fraiseql.resilience.restored_table:
+        state: loaded
+        table: "{{ extracted.definitions | list }}"
+        time: "{{ time }}"
+        owner: "{{ resilience_table_owner | default(omit, true) }}"
+        references: "{{ resilience_table_references | default(false) }}"
+        extracted: "{{ extracted }}"
+        passphrase: "{{ table_passphrase }}"
+      delegate_to: "{{ cluster.primary }}"
+      register: loaded
+      when: not ansible_check_mode
+  # If this run is killed, the next run or a timer removes the rows.
+  always:
+    - name: table_restored | Remove the rows from the repository
+      fraiseql.resilience.restored_table:
+        state: removed
+        table: "{{ resilience_table }}"
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        passphrase: "{{ table_passphrase }}"
+      delegate_to: "{{ resilience_verify_host | default(repository) }}"
+      when: not ansible_check_mode

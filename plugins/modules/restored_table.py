@@ -37,10 +37,11 @@ options:
         rows of the tables in the repository, encrypted with O(passphrase).
       - V(loaded) runs on the primary. It creates the restored tables, loads the rows, and compares them with those of
         the current tables.
+      - V(removed) runs on the repository host. It removes the rows that V(extracted) has stored with O(passphrase).
       - V(kept) marks the restored tables as finished, so that the next run does not replace them.
     type: str
     required: true
-    choices: [planned, searched, extracted, loaded, kept]
+    choices: [planned, searched, extracted, loaded, removed, kept]
   table:
     description:
       - Database, schema and table, such as C(shop.public.invoices). Names are written as PostgreSQL shows them.
@@ -77,7 +78,7 @@ options:
     type: bool
     default: false
   stanza:
-    description: Name of the stanza, for V(searched) and V(extracted).
+    description: Name of the stanza, for V(searched), V(extracted) and V(removed).
     type: str
   repo:
     description: Number of the repository to read, for V(searched) and V(extracted). The default is the first one.
@@ -91,7 +92,8 @@ options:
     description: Number of the timeline to follow, for V(searched) and V(extracted).
     type: int
   passphrase:
-    description: Passphrase for the rows on their way, for V(extracted) and V(loaded). Use a new one for each run.
+    description: >-
+      Passphrase for the rows on their way, for V(extracted), V(loaded) and V(removed). Use a new one for each run.
     type: str
   extracted:
     description: The result of V(extracted), for V(loaded).
@@ -230,7 +232,7 @@ definitions:
   returned: for extracted, outside check mode
   type: dict
 through:
-  description: Number of the repository with the encrypted rows. V(loaded) empties their files.
+  description: Number of the repository with the encrypted rows.
   returned: for extracted, outside check mode
   type: int
 seconds:
@@ -278,13 +280,18 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     rules,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
 SEARCHED_SECONDS = 3600
 
 
 def argument_spec() -> dict[str, t.Any]:
     return {
-        "state": {"type": "str", "required": True, "choices": ["planned", "searched", "extracted", "loaded", "kept"]},
+        "state": {
+            "type": "str",
+            "required": True,
+            "choices": ["planned", "searched", "extracted", "loaded", "removed", "kept"],
+        },
         "table": {"type": "list", "elements": "str", "required": True},
         "time": {"type": "str"},
         "before": {"type": "str", "choices": list(mistake_rules.KINDS)},
@@ -312,6 +319,7 @@ REQUIRED_IF = [
     ("state", "searched", ("before", "present", "stanza", "timeline")),
     ("state", "extracted", ("time", "present", "stanza", "set", "timeline", "passphrase")),
     ("state", "loaded", ("time", "extracted", "passphrase")),
+    ("state", "removed", ("stanza", "passphrase")),
     ("state", "kept", ("time",)),
 ]
 
@@ -387,6 +395,12 @@ def loaded(params: dict[str, t.Any], tables: list[Table], *, check_mode: bool, r
     }
 
 
+def removed(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> dict[str, t.Any]:
+    place, through = repository(params)
+    stored = StoredRows(points.client_of(place, params["stanza"], run), through, params["passphrase"])
+    return {"changed": not check_mode and stored.remove()}
+
+
 def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> dict[str, t.Any]:
     tables = rules.parse(params["table"])
     moment = parse_time(params["time"]) if params["time"] else 0.0
@@ -396,6 +410,8 @@ def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> d
         return extracted(params, tables, check_mode=check_mode, run=run)
     if params["state"] == "loaded":
         return loaded(params, tables, check_mode=check_mode, run=run)
+    if params["state"] == "removed":
+        return removed(params, check_mode=check_mode, run=run)
     server = LocalServer.of(points.described("member", params["descriptor"]), run)
     if params["state"] == "planned":
         return {"changed": False, **loading.planned(server, tables, moment, params["owner"])}

@@ -48,6 +48,12 @@ class Series:
             raise RoundFailed("the drills ended without a summary; the reason is above")
         return by_scenario(json.loads(new.pop().read_text(encoding="utf-8"))["drills"])
 
+    def play(self, playbook: str, *options: str) -> bool:
+        """Run a playbook on the lab's cluster. Returns whether it succeeded."""
+        inventory = ["-i", str(self.folder / "lab/inventory.yml")]
+        command = [*self._play(), *inventory, f"fraiseql.resilience.{playbook}", *options]
+        return subprocess.run(command, cwd=TOP, check=False).returncode == 0
+
     def _summaries(self) -> set[Path]:
         return set((self.folder / "evidence").glob("*-drills-lab*/summary.json"))
 

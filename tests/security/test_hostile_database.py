@@ -34,6 +34,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, loading
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
 pytestmark = [
     pytest.mark.slow,
@@ -221,7 +222,8 @@ def test_restored_tables_are_loaded_with_their_owners_rights_at_most(trapped: Ho
                         extraction._definition(order, table, server)
                     continue
                 definition = extraction._definition(order, table, server)
-                extraction._store(order, table, server, definition, client, Deadline(60))
+                stored = StoredRows(client, 1, order.passphrase)
+                extraction._store(order, table, server, definition, stored, Deadline(60))
                 loaded[f"{schema}.{name}"] = loading.Order(table, "then", definition, order.passphrase)
             assert hostile.sprung(server.log) == set()
     trapped.demand_nothing_gained()

@@ -23,6 +23,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
 pytestmark = [
     pytest.mark.slow,
@@ -57,8 +58,8 @@ class Site:
         assert definition is not None
         order = extraction.Order({table: {}}, "now", real.STANZA, 1, "", 1, "secret")
         place = scratch.Place(str(self.cluster.bin), configuration=str(self.cluster.conf))
-        copy: t.Any = SimpleNamespace(sql=self.server, scratch=SimpleNamespace(place=place))
-        extraction._store(order, table, copy, definition, client, Deadline(60))
+        copy: t.Any = SimpleNamespace(sql=self.server, scratch=SimpleNamespace(place=place, folder=self.cluster.folder))
+        extraction._store(order, table, copy, definition, StoredRows(client, 1, order.passphrase), Deadline(60))
         asked = loading.Order(table, "now", definition, order.passphrase)
         return loading.load([asked], self.member, client, run=command.run)[str(table)]
 

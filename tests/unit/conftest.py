@@ -320,8 +320,8 @@ class Protected:
         text = self.configuration.read_text()
         for repo in (1, 2):
             shutil.copytree(self.folder / f"repo{repo}", folder / f"repo{repo}")
-            for path in (folder / f"repo{repo}/manifests" / STANZA).iterdir():
-                if path.name != self.manifest:  # left over from another test
+            for path in (folder / f"repo{repo}/archive" / STANZA).glob("*/content-*"):
+                if path.name != f"content-{self.manifest}":  # left over from another test
                     path.unlink()
             text = text.replace(f"{self.folder}/repo{repo}", f"{folder}/repo{repo}")
         (folder / "pgbackrest.conf").write_text(text)

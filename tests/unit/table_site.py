@@ -17,8 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.modules import restored_table
 
-#: Size of an empty encrypted file.
-EMPTY_BYTES = 32
+ON_REPOSITORY_HOST = ("searched", "extracted", "removed")
 
 
 class Site:
@@ -65,14 +64,19 @@ class Site:
         return known | {
             "state": state, "table": table.split(","), "time": self.moment, "passphrase": "of one run",
             "timeout": 120.0,
-            "descriptor": str(folder / ("repository.json" if state in ("searched", "extracted") else "member.json")),
+            "descriptor": str(folder / ("repository.json" if state in ON_REPOSITORY_HOST else "member.json")),
             "configuration": str(self.cluster.conf), "directory": str(self.root), "stanza": real.STANZA,
             "restore_command": str(real.TOP / "roles/pgbackrest/files/restore_wal.py"),
             "set": self.label, "timeline": 1, **given,
         }  # fmt: skip
 
     def step(self, state: str, table: str, *, check_mode: bool = False, **given: t.Any) -> dict[str, t.Any]:
-        return restored_table.act(self.params(state, table, **given), check_mode=check_mode, run=command.run)
+        """Run one state of the module. Like the playbook, remove the rows after their load."""
+        try:
+            return restored_table.act(self.params(state, table, **given), check_mode=check_mode, run=command.run)
+        finally:
+            if state == "loaded":
+                self.step("removed", table, check_mode=check_mode, **given)
 
     def restore(self, table: str, **given: t.Any) -> dict[str, t.Any]:
         """Restore a table, or several ones with commas in between. Returns the result of the last one."""
@@ -85,9 +89,8 @@ class Site:
 
     def left(self) -> list[str]:
         """What a run has left behind: rows in the repository, files of a copy, a role."""
-        rows = [path for path in self.rows() if path.stat().st_size > EMPTY_BYTES]
-        found = [str(path) for path in [*self.root.glob("restore-*"), *rows]]
+        found = [str(path) for path in [*self.root.glob("restore-*"), *self.rows()]]
         return found + self.ask("SELECT rolname FROM pg_roles WHERE rolname = 'resilience_restorer'").split()
 
     def rows(self) -> list[Path]:
-        return list((self.cluster.folder / "repo1/tables" / real.STANZA).rglob("*.gz"))
+        return list(self.cluster.folder.glob("repo*/archive/*/*/rows-*"))

@@ -549,3 +549,9 @@ def hosts_asked_for_in_vain(path: Path) -> t.Iterator[str]:
 @pytest.mark.parametrize("path", task_files(), ids=lambda path: str(path.relative_to(TOP)))
 def test_skipped_tasks_do_not_delegate_to_an_undefined_host(path: Path) -> None:
     assert list(hosts_asked_for_in_vain(path)) == []
+
+
+def test_no_program_needs_what_pgbackrest_2_60_has_removed() -> None:
+    files = [*(TOP / "plugins").rglob("*.py"), *(TOP / "roles").glob("*/files/*.*"), *TOP.glob("roles/*/tasks/*.yml")]
+    removed = re.compile(r"repo-put|--cipher-pass|PGBACKREST_CIPHER_PASS")
+    assert [path for path in files if removed.search(path.read_text(encoding="utf-8", errors="replace"))] == []

@@ -107,7 +107,7 @@ steps:
             echo "hot_standby = off" >$1/data/postgresql.conf
             $2 start --log=$1/log --options="-k $1 -c listen_addresses= -c max_logical_replication_workers=0 -c max_prepared_transactions=1000"
             until pg_isready --quiet; do $2 status >/dev/null; sleep 0.2; done
-            pg_dump --username=resilience_reader "--dbname=$5" "--table=$6" --file=/var/lib/postgresql/restored-table.sql
+            ${2%/*}/pg_dump --username=resilience_reader "--dbname=$5" "--table=$6" --file=/var/lib/postgresql/restored-table.sql
           ' copy "$(sudo -u postgres mktemp --directory --suffix=.copy --tmpdir=/var/lib/postgresql/)" \
             /usr/lib/postgresql/$VERSION/bin/pg_ctl $STANZA "$TIME" "$DATABASE" "$TABLE"
     next: {success: merge, failure: escalated, unknown: escalated}

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.backups_rules import Facts, Manifest
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError, UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts, own_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Backup, Client, Stanza
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import Holdings
@@ -129,9 +129,8 @@ def put_copy(client: Client, repo: int, content: str) -> None:
     :raises ResilienceError: the copy is missing, or differs.
     """
     path = copy_name(client.stanza)
-    argv = client.argv("--log-level-console=off", "--log-level-stderr=warn", f"--repo={repo}", "--raw")
-    client.run([*argv, "repo-put", path], timeout=client.timeout, user=client.user, stdin=content)
-    if client.run([*argv, "repo-get", path], timeout=client.timeout, user=client.user).stdout != content:
+    own_files.put_plain(client, repo, path, content)
+    if client.call(f"--repo={repo}", "--raw", "repo-get", path).stdout != content:
         raise UnknownError(
             f"repository {repo} stored a damaged copy of the catalogue of backups", given=path,
             next_step="check the storage of this repository for errors; the next backup copies the catalogue again",

@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Store content manifests in a repository, beside the backups that they are compared with.
 
-    manifests/<stanza>/20261126T021500Z-00000001-0-5145B48.json     time, timeline, LSN
+    archive/<stanza>/<id>/content-20261126T021500Z-00000001-0-5145B48.json     time, timeline, LSN
 
-pgBackRest transfers a manifest like WAL, and encrypts it with the repository's passphrase. So a member can write a
-manifest that it cannot read. Only a host with the passphrase can read it.
+pgBackRest transfers and encrypts a manifest like WAL.
 """
 
 from __future__ import annotations
@@ -14,17 +13,17 @@ from __future__ import annotations
 import json
 import re
 import typing as t
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime, timezone
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.content_facts import SCHEMA
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import own_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
 NAME = re.compile(r"(\d{8}T\d{6}Z)-([0-9A-F]{8})-([0-9A-F]{1,8})-([0-9A-F]{1,8})\.json\Z")
-#: pgBackRest reads the passphrase of a manifest from this variable. Other users could see an argument.
-ENVIRONMENT = "PGBACKREST_CIPHER_PASS"
+PREFIX = "content-"
 #: These errors become the reason of a check, which shows only their message.
 RENEW = "The playbook verify writes a new table list"
 
@@ -55,26 +54,26 @@ def name_of(manifest: t.Mapping[str, t.Any]) -> str:
 def put(client: Client, repo: int, manifest: t.Mapping[str, t.Any]) -> str:
     """Store a manifest in the repository. Returns its name."""
     name = name_of(manifest)
-    quiet = ("--log-level-console=off", "--log-level-stderr=warn")
-    argv = client.argv(*quiet, f"--repo={repo}", "repo-put", _path(client, name))
-    client.run(argv, timeout=client.timeout, user=client.user, env=client.env, stdin=json.dumps(manifest) + "\n")
+    own_files.put(client, repo, PREFIX + name, json.dumps(manifest) + "\n")
     return name
 
 
 def listed(client: Client, repo: int) -> list[Name]:
     """Return the names of the stanza's manifests, oldest first."""
-    found = (Name.parse(one) for one in client.files(repo, f"manifests/{client.stanza}", recurse=False))
+    found = (Name.parse(one.removeprefix(PREFIX)) for one in own_files.listed(client, repo, PREFIX))
     return sorted((one for one in found if one is not None), key=lambda one: one.text)
 
 
-def get(client: Client, repo: int, name: str, passphrase: str | None) -> dict[str, t.Any]:
+def get(client: Client, repo: int, name: str) -> dict[str, t.Any]:
     """Read one manifest.
 
     :raises CommandError: pgBackRest does not return the file.
-    :raises UnknownError: the file is not a manifest, or does not fit its name.
+    :raises UnknownError: the file is missing, is not a manifest, or does not fit its name.
     """
-    env = {**client.env, **({ENVIRONMENT: passphrase} if passphrase is not None else {})}
-    text = replace(client, env=env).read(repo, _path(client, name))
+    path = own_files.listed(client, repo, PREFIX).get(PREFIX + name)
+    if path is None:
+        raise UnknownError(f"repository {repo} does not have the table list {name}. {RENEW}")
+    text = client.read(repo, path)
     try:
         manifest: dict[str, t.Any] = json.loads(text)
         if name_of(manifest) != name:
@@ -90,7 +89,3 @@ def get(client: Client, repo: int, name: str, passphrase: str | None) -> dict[st
     except (ValueError, KeyError, TypeError) as error:
         raise UnknownError(f"the table list {name} in repository {repo} is damaged: {error}. {RENEW}") from error
     return manifest
-
-
-def _path(client: Client, name: str) -> str:
-    return f"manifests/{client.stanza}/{name}"

@@ -250,12 +250,6 @@ def configuration(host: str, stanza: str, repo: int, folder: Path) -> str:
     )  # fmt: skip
 
 
-def passphrase(host: str, repo: int) -> str | None:
-    """Return the repository's passphrase from this host's configuration; None if the repository is not encrypted."""
-    found = re.search(rf"^\s*repo{repo}-cipher-pass\s*=\s*(.+?)\s*$", host, re.MULTILINE)
-    return found[1] if found else None
-
-
 def clean(root: Path) -> list[str]:
     """End the processes of a killed verification, and remove its folders in ``root``. Returns their names."""
     left = sorted(root.glob(f"{PREFIX}*"))

@@ -85,7 +85,7 @@ def verify(order: Order, place: scratch.Place, *, run: Runner, dry: bool = False
     if source is not None and order.level != "standard" and not dry:
         found.add(*_files(source, order.repo, deadline))
     if source is not None and order.level != "quick":
-        aim = _aim(order, place, source, found)
+        aim = _aim(order, source, found)
         if aim is not None:
             found.room = scratch.demand_room(place, aim.request)
             if not dry:
@@ -209,7 +209,7 @@ def _lines(path: Path) -> list[dict[str, t.Any]]:
 # What to restore -----------------------------------------------------------------------------------------------------
 
 
-def _aim(order: Order, place: scratch.Place, source: Source, found: Findings) -> Aim | None:
+def _aim(order: Order, source: Source, found: Findings) -> Aim | None:
     """Return the target: the newest manifest that the repository can restore, else the end of its WAL.
 
     None if nothing can be restored; then a check says why.
@@ -220,11 +220,11 @@ def _aim(order: Order, place: scratch.Place, source: Source, found: Findings) ->
     except CommandError as error:
         names, why = [], error.message
     if order.manifest is not None:
-        return _aim_at_the_named(order, place, source, found, names)
+        return _aim_at_the_named(order, source, found, names)
     for name in reversed(names):
         request, why = _reach(source, name.lsn, name.timeline)
         if request is not None:
-            return _aim_at(order, place, source, found, request, name.text)
+            return _aim_at(order, source, found, request, name.text)
         if name is names[-1]:
             found.add(_stale(order.repo, source, name, why))
     found.add(Check("content: manifest", Verdict.UNKNOWN, why))
@@ -232,13 +232,13 @@ def _aim(order: Order, place: scratch.Place, source: Source, found: Findings) ->
 
 
 def _aim_at_the_named(
-    order: Order, place: scratch.Place, source: Source, found: Findings, names: t.Sequence[content_store.Name]
+    order: Order, source: Source, found: Findings, names: t.Sequence[content_store.Name]
 ) -> Aim | None:
     for name in names:
         if name.text == order.manifest:
             request, why = _reach(source, name.lsn, name.timeline)
             if request is not None:
-                return _aim_at(order, place, source, found, request, name.text)
+                return _aim_at(order, source, found, request, name.text)
             found.target = name.lsn
             found.add(judge.outside(name.lsn, why))
             return None
@@ -258,14 +258,11 @@ def _stale(repo: int, source: Source, name: content_store.Name, why: str) -> Che
     return Check(f"repository {repo}: WAL has come since the newest manifest", Verdict.FAILED, why)
 
 
-def _aim_at(
-    order: Order, place: scratch.Place, source: Source, found: Findings, request: scratch.Request, name: str
-) -> Aim:
+def _aim_at(order: Order, source: Source, found: Findings, request: scratch.Request, name: str) -> Aim:
     found.manifest = name
     _note(found, request)
-    secret = scratch.passphrase(Path(place.configuration).read_text(encoding="utf-8"), order.repo)
     try:
-        return Aim(request, content_store.get(source.client, order.repo, name, secret))
+        return Aim(request, content_store.get(source.client, order.repo, name))
     except ResilienceError as error:
         found.add(Check("content: manifest", Verdict.UNKNOWN, error.message))
         return Aim(request, None)

@@ -1,20 +1,12 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restore a temporary copy of the cluster, and store the rows of some tables in the repository for the primary.
-
-    tables/<stanza>/<run>/<token>.gz    one table, encrypted with a passphrase that only this run knows
-
-Repository host and members already exchange WAL this way, so the rows need no new connection. The load empties the
-files. The next run or a timer removes them, also if this run is killed.
-"""
+"""Restore a temporary copy of the cluster, and store the rows of some tables in the repository for the primary."""
 
 from __future__ import annotations
 
 import contextlib
-import hashlib
 import re
-import shlex
 import shutil
 import tempfile
 import time
@@ -44,12 +36,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     rules,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
-FOLDER = "tables"
 #: Seconds to wait for the end of a killed run, which notices within a second.
 PATIENCE_SECONDS = 10.0
-#: Files are deleted after this time if no other run follows.
-KEPT_SECONDS = 86400
 
 
 @dataclass(frozen=True)
@@ -77,15 +67,6 @@ class Order:
         return next(iter(self.tables)).database
 
 
-def path(stanza: str, passphrase: str, table: Table) -> str:
-    """The file with the table's rows in the repository. Its name does not reveal the passphrase."""
-    return f"{_folder(stanza, passphrase)}/{hashlib.sha256(f'{passphrase} {table}'.encode()).hexdigest()[:16]}.gz"
-
-
-def _folder(stanza: str, passphrase: str) -> str:
-    return f"{FOLDER}/{stanza}/{hashlib.sha256(passphrase.encode()).hexdigest()[:16]}"
-
-
 def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = False) -> dict[str, t.Any]:
     """Restore the copy and store the rows. Returns the definition of each table.
 
@@ -100,15 +81,15 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
     if dry:
         return {"label": request.backup.label, "room": room}
     begin = time.monotonic()
-    left = client.files(order.through, f"{FOLDER}/{order.stanza}", recurse=False)
-    _remove_later(order, client)
+    stored = StoredRows(client, order.through, order.passphrase)
+    left = stored.of_other_runs()
+    stored.remove_later()
     with copied(request, place, client, deadline) as (server, seconds):
         # A run that just ended here may have stored rows. After the restore, its load has begun to read them.
-        for name in left:
-            client.call(f"--repo={order.through}", "--recurse", "repo-rm", f"{FOLDER}/{order.stanza}/{name}")
+        stored.remove_files(left)
         definitions = {table: _definition(order, table, server) for table in _tables(order, server)}
         large_objects.demand_own_names(definitions)
-        storing = replace(client, run=leashed(run))
+        storing = replace(stored, client=replace(client, run=leashed(run)))
         for table, definition in definitions.items():
             _store(order, table, server, definition, storing, deadline)
             definition["large_objects"] = _store_objects(order, table, server, definition, storing, deadline)
@@ -166,7 +147,7 @@ def _request(order: Order, client: Client, place: scratch.Place) -> scratch.Requ
     named = {table: present for table, present in order.tables.items() if table.name}
     if named and not order.existed:
         dump = _dump(order, client, place, name)
-        listings = _listings(order, client, place, moment)
+        listings = _listings(order, client, moment)
         for table, present in named.items():
             created_by = present["created_by"]
             later = created_by is not None and rules.created_later(dump, created_by, moment)
@@ -188,14 +169,13 @@ def _dump(order: Order, client: Client, place: scratch.Place, name: str | None) 
     return ""
 
 
-def _listings(order: Order, client: Client, place: scratch.Place, moment: float) -> list[dict[str, t.Any]]:
+def _listings(order: Order, client: Client, moment: float) -> list[dict[str, t.Any]]:
     """The content manifests before and after the moment. Empty if they cannot be read."""
     try:
         names = content_store.listed(client, order.repo)
         before = [one for one in names if one.taken.timestamp() <= moment][-1:]
         after = [one for one in names if one.taken.timestamp() > moment][:1]
-        secret = scratch.passphrase(Path(place.configuration).read_text(encoding="utf-8"), order.repo)
-        return [content_store.get(client, order.repo, one.text, secret) for one in before + after] if before else []
+        return [content_store.get(client, order.repo, one.text) for one in before + after] if before else []
     except ResilienceError:
         return []
 
@@ -233,12 +213,12 @@ def _store(
     table: Table,
     server: scratch_server.Server,
     definition: t.Mapping[str, t.Any],
-    client: Client,
+    stored: StoredRows,
     deadline: Deadline,
 ) -> None:
     """Stream the table's rows into the repository."""
     _demand_room(order, table, server.scratch.place, definition["bytes"])
-    _stream(order, table, server, [f"--command={one}" for one in creation_sql.rows_out(definition)], client, deadline)
+    _stream(table, server, [f"--command={one}" for one in creation_sql.rows_out(definition)], stored, deadline)
 
 
 def _store_objects(
@@ -246,7 +226,7 @@ def _store_objects(
     table: Table,
     server: scratch_server.Server,
     definition: rules.Definition,
-    client: Client,
+    stored: StoredRows,
     deadline: Deadline,
 ) -> dict[str, int]:
     """Stream the table's large objects into the repository. Returns how many are ``stored``, and their ``bytes``."""
@@ -256,52 +236,20 @@ def _store_objects(
         # The list may be too long for a command line.
         script = server.scratch.folder / "large_objects.sql"
         script.write_text(large_objects.PAGES.format(oids=oids), encoding="utf-8")
-        _stream(order, large_objects.table_of(table), server, [f"--file={script}"], client, deadline)
+        _stream(large_objects.table_of(table), server, [f"--file={script}"], stored, deadline)
     return {"stored": len(oids), **found}
 
 
 def _stream(
-    order: Order,
     table: Table,
     server: scratch_server.Server,
     options: t.Sequence[str],
-    client: Client,
+    stored: StoredRows,
     deadline: Deadline,
 ) -> None:
-    """Store what psql prints with these options as the table's file."""
-    file = path(order.stanza, order.passphrase, table)
-    quiet = ("--log-level-console=off", "--log-level-stderr=warn", f"--repo={order.through}")
+    """Store what psql prints with these options as the rows of the table."""
     psql = [*server.sql.reader().psql(table.database), "-v", "ON_ERROR_STOP=1", *options]
-    steps = (psql, ["gzip", "--fast"], client.argv(*quiet, "repo-put", file))
-    script = " | ".join(map(shlex.join, steps))
-    try:
-        client.run(
-            ["bash", "-o", "pipefail", "-c", script],
-            timeout=deadline.left(),
-            user=client.user,
-            env={content_store.ENVIRONMENT: order.passphrase},
-        )
-    except CommandError:
-        empty(client, order.through, file)
-        raise
-
-
-def empty(client: Client, repo: int, file: str) -> None:
-    """Free the space of the rows. A member cannot remove files of the repository host, but can replace them."""
-    argv = client.argv("--log-level-console=off", "--log-level-stderr=warn", f"--repo={repo}", "repo-put", file)
-    with contextlib.suppress(CommandError):
-        client.run(argv, timeout=client.timeout, user=client.user, env=client.env, stdin="")
-
-
-def _remove_later(order: Order, client: Client) -> None:
-    """Set a timer that removes the rows, in case this run is killed. Needs root."""
-    argv = client.argv(f"--repo={order.through}", "--recurse", "repo-rm", _folder(order.stanza, order.passphrase))
-    with contextlib.suppress(CommandError):
-        client.run(
-            ["systemd-run", "--quiet", f"--on-active={KEPT_SECONDS}", f"--uid={client.user}", "--", *argv],
-            timeout=10,
-            check=False,
-        )
+    stored.store(table, psql, server.scratch.folder, deadline.left())
 
 
 def _demand_room(order: Order, table: Table, place: scratch.Place, size: int) -> None:

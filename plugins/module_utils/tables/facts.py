@@ -93,7 +93,7 @@ SELECT json_agg(json_build_object('name', attname, 'type', format_type(atttypid,
 _CONSTRAINTS = """
 SELECT coalesce(json_agg(json_build_object('name', conname, 'type', contype, 'definition', pg_get_constraintdef(k.oid),
          'options', (SELECT reloptions FROM pg_class i WHERE i.oid = conindid AND contype IN ('p', 'u', 'x')),
-         'inherited', conparentid <> 0,
+         'inherited', conparentid <> 0, 'period', to_jsonb(k) -> 'conperiod',
          'self', confrelid = conrelid, 'references', quote_ident(fn.nspname) || '.' || quote_ident(f.relname),
          'pairs', (SELECT json_agg(json_build_array(a.attname, b.attname, format('OPERATOR(%I.%s)', nspname, oprname))
                                    ORDER BY place)
@@ -148,13 +148,14 @@ SELECT coalesce(json_agg(json_build_object('schema', own.nspname, 'name', p.reln
   JOIN pg_class p ON p.oid = relid JOIN pg_namespace own ON own.oid = p.relnamespace
   JOIN pg_class parent ON parent.oid = parentrelid JOIN pg_namespace above ON above.oid = parent.relnamespace
  WHERE level > 0"""
+#: A key WITHOUT OVERLAPS (PostgreSQL 18) does not count: its operator also matches other rows.
 _KEY = """
 SELECT json_agg(json_build_array(attname, format('OPERATOR(%I.%s)', nspname, oprname)) ORDER BY place)
   FROM pg_index CROSS JOIN unnest(indkey::int2[], indclass::oid[]) WITH ORDINALITY AS u (number, class, place)
   JOIN pg_attribute ON attrelid = indrelid AND attnum = number JOIN pg_opclass q ON q.oid = class
   JOIN pg_amop ON amopfamily = opcfamily AND amopstrategy = 3 AND amoplefttype = opcintype AND amoprighttype = opcintype
   JOIN pg_operator o ON o.oid = amopopr JOIN pg_namespace ON pg_namespace.oid = oprnamespace
- WHERE indrelid = c.oid AND indisprimary AND place <= indnkeyatts"""
+ WHERE indrelid = c.oid AND indisprimary AND NOT indisexclusion AND place <= indnkeyatts"""
 #: ``grants``: for each one, the privilege and its role.
 _SEQUENCES = """
 SELECT coalesce(json_agg(json_build_object('schema', nspname, 'name', s.relname,

@@ -19,7 +19,7 @@ import typing as t
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta, timezone
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_store, scratch
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import operation_lock
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import QUIET
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import (
@@ -42,7 +42,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     abandoned,
     comparison_sql,
     creation_sql,
-    extraction,
     facts,
     large_objects,
     names_sql,
@@ -50,6 +49,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     swap_sql,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
 #: The temporary role. Its password is valid only long enough to log in.
 ROLE = "resilience_restorer"
@@ -72,7 +72,7 @@ ARCHIVED = """SELECT json_build_array(to_timestamp({moment}) > now(),
 LOAD = r"""
 IFS= read -r -d '' begun; IFS= read -r -d '' ended
 trap 'trap - TERM; kill 0' TERM
-{ printf '%s' "$begun"; { GET | gzip -dc; } && printf '\\.\n%s' "$ended"; } </dev/null | PSQL &
+{ printf '%s' "$begun"; { ROWS; } && printf '\\.\n%s' "$ended"; } </dev/null | PSQL &
 wait $!
 """
 #: Seconds to wait for the end of a killed run, which notices within a second.
@@ -197,17 +197,8 @@ def load(
     :raises RefusedError: a table cannot be created beside the present one, or the disk is too small.
     :raises UnknownError: the rows could not be loaded. The transaction was rolled back.
     """
-    try:
-        with operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS), abandoned.watched(lambda: None):
-            return {str(order.table): _load(order, member, client, run=run, dry=dry) for order in orders}
-    finally:
-        for order in orders if not dry else []:
-            for one in filter(None, (order, order.pages)):
-                extraction.empty(client, one.through, _file(one, client))
-
-
-def _file(order: Order, client: Client) -> str:
-    return extraction.path(client.stanza, order.passphrase, order.table)
+    with operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS), abandoned.watched(lambda: None):
+        return {str(order.table): _load(order, member, client, run=run, dry=dry) for order in orders}
 
 
 def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: Runner, dry: bool) -> dict[str, t.Any]:
@@ -321,16 +312,14 @@ class _Login:
 
     def pipe(self, order: Order, client: Client, script: str) -> Completed:
         """Run the load: SQL, the rows from the repository, SQL."""
-        quiet = ("--log-level-console=off", "--log-level-stderr=warn", f"--repo={order.through}")
-        get = shlex.join(client.argv(*quiet, "repo-get", _file(order, client)))
-        program = LOAD.replace("GET", get).replace(
-            "PSQL", shlex.join([*self.server.psql(order.table.database), "-f", "-"])
-        )
+        stored = StoredRows(client, order.through, order.passphrase)
+        psql = shlex.join([*self.server.psql(order.table.database), "-f", "-"])
+        program = LOAD.replace("PSQL", psql, 1).replace("ROWS", stored.reading(order.table), 1)
         return leashed(self.server.run)(
             ["bash", "-o", "pipefail", "-c", program],
             timeout=order.timeout,
             user=self.server.os_user,
-            env={**client.env, content_store.ENVIRONMENT: order.passphrase, "PGPASSWORD": self.password},
+            env={**stored.env, "PGPASSWORD": self.password},
             stdin=script,
             check=False,
         )
@@ -376,7 +365,9 @@ def _answer(
     for one in order.definition["constraints"]:
         if one["type"] == "f" and not one["self"]:
             guard = comparison_sql.guarded(own, [one["references"]], trusted=trusted)
-            found, reason = _counted(order, server, owner, guard + comparison_sql.broken(restored, one))
+            found, reason = None, "a foreign key with PERIOD is not checked"
+            if not one.get("period"):
+                found, reason = _counted(order, server, owner, guard + comparison_sql.broken(restored, one))
             broken[one["name"]] = found or {"rows": None, "reason": reason}
     blocked = swap_sql.blocking(order.definition, present)
     merge = {} if present is None else comparison_sql.merged(restored, present)

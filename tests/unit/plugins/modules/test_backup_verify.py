@@ -29,6 +29,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import own_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.modules import backup_verify
 
 if t.TYPE_CHECKING:
@@ -141,10 +143,8 @@ def backup_without_its_wal(fork: Fork) -> None:
 
 def foreign_history(fork: Fork) -> None:
     """Add the history file of a promoted server that archived by mistake."""
-    [folder] = [path for path in files_of(fork, f"archive/{STANZA}/*") if path.is_dir()]
-    put(fork, f"archive/{STANZA}/{folder.name}/00000063.history", "1\t0/3000000\tof a drill\n")
-    old = segments(fork)[0].stat().st_mtime - 60
-    os.utime(folder / "00000063.history", (old, old))
+    client = Client(command.run, STANZA, options=(f"--config={fork.place.configuration}",))
+    own_files.put(client, 1, "00000063.history", "1\t0/3000000\tof a drill\n")
 
 
 def wrong_key(fork: Fork) -> None:
@@ -159,7 +159,8 @@ def stale(fork: Fork) -> None:
 
 
 def no_manifest(fork: Fork) -> None:
-    shutil.rmtree(fork.repository / "manifests")
+    for path in files_of(fork, f"archive/{STANZA}/*/content-*"):
+        path.unlink()
 
 
 def catalogue_ahead(fork: Fork) -> None:
@@ -226,16 +227,6 @@ def test_recovery_ignores_a_foreign_history_file(protected: Protected, fork: For
     foreign_history(fork)
     protected.give(fork.folder)
     assert set(bad(verify(fork))) == {"repository 1: no timeline is foreign"}
-
-
-def put(fork: Fork, path: str, text: str) -> None:
-    """Write a file into the archive, encrypted with the passphrase from the stanza's own files."""
-    become = ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
-    base = [*become, "pgbackrest", f"--config={fork.place.configuration}", f"--stanza={STANZA}", "--repo=1"]
-    told = subprocess.run([*base, "repo-get", f"archive/{STANZA}/archive.info"], check=True, capture_output=True)
-    [secret] = re.findall(r'^cipher-pass="(.+)"$', told.stdout.decode(), re.MULTILINE)
-    environment = {**os.environ, "PGBACKREST_CIPHER_PASS": secret}
-    subprocess.run([*base, "repo-put", path], check=True, input=text.encode(), env=environment)
 
 
 # The host ------------------------------------------------------------------------------------------------------------

@@ -14,7 +14,6 @@ import pytest
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_store
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
-    CommandError,
     InputError,
     UnknownError,
 )
@@ -23,8 +22,6 @@ from ansible_collections.fraiseql.resilience.plugins.modules import content_mani
 
 if t.TYPE_CHECKING:
     from conftest import Protected
-
-PASSPHRASE = "a passphrase of a test"
 
 
 def act(protected: Protected, monkeypatch: pytest.MonkeyPatch, *, check_mode: bool = False, **given: t.Any) -> t.Any:
@@ -46,7 +43,7 @@ def test_the_manifest_is_in_every_repository_and_contains_no_rows(
     client = client_of(protected)
     for repo in (1, 2):
         assert content_store.listed(client, repo)[-1].text == answer["name"]
-        manifest = content_store.get(client, repo, answer["name"], PASSPHRASE)
+        manifest = content_store.get(client, repo, answer["name"])
         assert (manifest["lsn"], manifest["timeline"]) == (answer["lsn"], answer["timeline"]) == (answer["lsn"], 1)
     shown = json.dumps(answer)
     assert 'hash"' not in shown and "listen_addresses" not in shown
@@ -56,22 +53,25 @@ def test_the_manifest_is_in_every_repository_and_contains_no_rows(
 
 
 def test_the_manifest_is_encrypted_in_the_repository(protected: Protected, monkeypatch: pytest.MonkeyPatch) -> None:
-    path = next((protected.folder / "repo1/manifests/orders").iterdir())
+    path = next(protected.folder.glob("repo1/archive/orders/*/content-*"))
     assert path.read_bytes().startswith(b"Salted__")
     assert b"resilience" not in path.read_bytes()
-    # One in about 256 wrong keys seems to fit, and gives random data.
-    with pytest.raises((CommandError, UnknownError)):
-        content_store.get(client_of(protected), 1, protected.manifest, "another passphrase")
+
+
+def test_only_the_named_repository_gets_the_manifest(protected: Protected, monkeypatch: pytest.MonkeyPatch) -> None:
+    name = act(protected, monkeypatch, repos=[2])["name"]
+    assert [path.parts[-5] for path in protected.folder.glob(f"repo*/archive/orders/*/content-{name}")] == ["repo2"]
 
 
 def test_a_manifest_with_the_name_of_another_one_is_refused(protected: Protected, tmp_path: Path) -> None:
-    folder = protected.folder / "repo1/manifests/orders"
-    other = folder / "20200101T000000Z-00000001-0-1.json"
-    other.write_bytes((folder / protected.manifest).read_bytes())
+    [own] = protected.folder.glob(f"repo1/archive/orders/*/content-{protected.manifest}")
+    name = "20200101T000000Z-00000001-0-1.json"
+    other = own.with_name(f"content-{name}")
+    other.write_bytes(own.read_bytes())
     try:
         protected.give(other)
         with pytest.raises(UnknownError, match="its file contains another table list"):
-            content_store.get(client_of(protected), 1, other.name, PASSPHRASE)
+            content_store.get(client_of(protected), 1, name)
     finally:
         other.unlink()
 
@@ -102,4 +102,4 @@ def test_pgbackrest_accepts_manifests_beside_its_backups(protected: Protected) -
     protected.pgbackrest("check")
     assert "status: ok" in protected.pgbackrest("info")
     said = protected.pgbackrest("--repo=1", "--output=text", "--verbose", "verify")
-    assert "status: ok" in said and "manifests" not in said
+    assert "status: ok" in said and "content-" not in said

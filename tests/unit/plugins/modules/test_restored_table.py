@@ -273,13 +273,12 @@ CREATE POLICY own ON used USING (n > 0);
 
 
 def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed(site: Site) -> None:
-    left = f"tables/{real.STANZA}/left.gz"
-    site.cluster.pgbackrest("--repo=1", "repo-put", left, input="rows of a killed run")
+    [archive] = site.cluster.folder.glob("repo1/archive/*/*/")
+    site.cluster.write(archive / "rows-left.aaaaaa", "rows of a killed run")
     site.ask("DROP TABLE IF EXISTS parted_1_restored; DELETE FROM parted WHERE n = 1; CREATE INDEX ON parted_1 (n);")
     names = "shop.public.parted,shop.public.log"
     present = site.step("planned", names)
     loaded = site.step("loaded", names, extracted=site.step("extracted", names, present=present))
-    assert Path(left).name not in [path.name for path in site.rows()]
     assert site.left() == []
     parted, log = loaded["tables"].values()
     assert parted["comparison"] == {"rows_now": 1, "rows_then": 2}

@@ -63,14 +63,11 @@ def test_each_repository_has_its_own_key(tmp_path: Path) -> None:
     assert backups_facts.named_key(tmp_path / "none", 1) is None
 
 
-def test_a_copy_with_other_content_is_refused() -> None:
-    ran: list[t.Any] = []
-
-    def run(argv: t.Sequence[str], *, stdin: str | None = None, **_more: t.Any) -> Completed:
-        ran.append((argv[-2:], stdin, "--raw" in argv, "--repo=2" in argv))
+def test_a_copy_with_other_content_is_refused(tmp_path: Path) -> None:
+    def run(argv: t.Sequence[str], **_more: t.Any) -> Completed:
         return Completed(tuple(argv), 0, "another", "", 0.1)
 
+    (tmp_path / "conf").write_text(f"[global]\nrepo2-path={tmp_path}\n")
     with pytest.raises(UnknownError, match="stored a damaged copy of the catalogue"):
-        backups_facts.put_copy(Client(run, "lab"), 2, "content")
-    path = "resilience/lab/catalogue.jsonl"
-    assert ran == [(["repo-put", path], "content", True, True), (["repo-get", path], None, True, True)]
+        backups_facts.put_copy(Client(run, "lab", user=None, options=(f"--config={tmp_path}/conf",)), 2, "content")
+    assert (tmp_path / "resilience/lab/catalogue.jsonl").read_text() == "content"

@@ -45,7 +45,7 @@ def server_of(member: Member) -> LocalServer:
 def manifest(protected: Protected) -> dict[str, t.Any]:
     place = protected.place(protected.folder)
     client = Client(command.run, "orders", options=(f"--config={place.configuration}",))
-    return content_store.get(client, 1, protected.manifest, "a passphrase of a test")
+    return content_store.get(client, 1, protected.manifest)
 
 
 @pytest.fixture(scope="module")

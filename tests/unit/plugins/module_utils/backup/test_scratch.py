@@ -75,10 +75,6 @@ def test_a_repository_that_is_not_configured_on_the_host_is_refused() -> None:
         scratch.configuration(HOST, "orders", 3, Path("/x"))
 
 
-def test_the_passphrase_belongs_to_the_repository() -> None:
-    assert [scratch.passphrase(HOST, repo) for repo in (1, 2, 3)] == ["one secret", "two secrets", None]
-
-
 def test_secrets_are_only_in_a_file_that_only_its_user_can_read(place: scratch.Place) -> None:
     with scratch.made(place, "orders", 1, run=command.run) as one:
         path = one.folder / "pgbackrest.conf"

@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Store the collection's own files in a repository. pgBackRest 2.60 has no command that writes a file of any name.
+
+Encrypted files go where ``archive-push`` puts a file that is no segment: ``archive/<stanza>/<id>/<name>``. pgBackRest
+ignores them there. Files in plain text need direct access to the repository. See decision 0043.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import json
+import os
+import re
+import shlex
+import typing as t
+from pathlib import Path
+from urllib.parse import quote
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
+
+CONFIGURATION = "/etc/pgbackrest.conf"
+#: The folder of an archive: PostgreSQL's version, and a number that grows with each upgrade.
+ARCHIVE = re.compile(r"[\d.]+-(\d+)")
+#: The exit code of pgBackRest while another archive-push holds the lock on the repository host.
+LOCKED = 50
+WRITE_AND_PUSH = 'set -e; here=$(mktemp -d); trap \'rm -r "$here"\' EXIT; FILE=$here/$1; cat >"$FILE"; '
+#: Other users could read the key in an argument.
+CURL = 'exec curl --config <(printf "%s\\n" "$S3_LOGIN") "$@"'
+
+
+def options(client: Client, repo: int) -> dict[str, str]:
+    """Return this host's options for writing to one repository, from the section ``global`` of its configuration.
+
+    :raises UnknownError: the configuration has no such repository.
+    """
+    given = [one.removeprefix("--config=") for one in client.options if one.startswith("--config=")]
+    path = given[-1] if given else {**os.environ, **client.env}.get("PGBACKREST_CONFIG", CONFIGURATION)
+    section = "".join(re.findall(r"(?ms)^\[global\]$(.*?)(?=^\[|\Z)", owned_files.read(Path(path)) or ""))
+    found = dict(re.findall(rf"(?m)^(repo{repo}-[\w-]+|io-timeout|lock-path|log-path)=(.*?)\s*$", section))
+    if not any(name.startswith("repo") for name in found):
+        raise UnknownError(f"{path} has no repository {repo} that this host can write to")
+    return found
+
+
+def pushing(client: Client, repo: int) -> tuple[str, dict[str, str]]:
+    """Return a shell command that stores the file ``$FILE`` in this repository only, and the command's environment."""
+    argv = [client.program, "--no-config", f"--stanza={client.stanza}", "--log-level-console=off"]
+    push = shlex.join([*argv, "--log-level-stderr=warn", "archive-push"])
+    command = f'until {push} "$FILE"; do code=$?; [ $code = {LOCKED} ] || exit $code; sleep 0.2; done'
+    own = {f"PGBACKREST_{name.upper().replace('-', '_')}": value for name, value in options(client, repo).items()}
+    return command, {**client.env, **own}
+
+
+def put(client: Client, repo: int, name: str, text: str) -> None:
+    """Store a text in the archive's folder, encrypted like WAL.
+
+    :raises CommandError: pgBackRest did not store it.
+    """
+    command, env = pushing(client, repo)
+    argv = ["bash", "-c", WRITE_AND_PUSH + command, "put", name]
+    client.run(argv, timeout=client.timeout, user=client.user, env=env, stdin=text)
+
+
+def listed(client: Client, repo: int, prefix: str) -> dict[str, str]:
+    """Return the paths of the files in the newest archive's folder that begin with ``prefix``, sorted by name."""
+    top = f"archive/{client.stanza}"
+    found = filter(None, map(ARCHIVE.fullmatch, client.files(repo, top, recurse=False)))
+    newest = max(found, key=lambda one: int(one[1]), default=None)
+    names = client.files(repo, f"{top}/{newest[0]}", recurse=False) if newest else {}
+    return {name: f"{top}/{newest[0]}/{name}" for name in sorted(names) if newest and name.startswith(prefix)}
+
+
+def put_plain(client: Client, repo: int, path: str, text: str) -> None:
+    """Store a text at a path of the repository, without encryption. Only the repository host can do that.
+
+    :raises ResilienceError: the file system or the object store refuses it.
+    """
+    known = {name.removeprefix(f"repo{repo}-"): value for name, value in options(client, repo).items()}
+    place = Path(known["path"], path)
+    if known.get("type") == "s3":
+        login = f"user = {json.dumps(known['s3-key'] + ':' + known['s3-key-secret'])}"
+        argv = ["bash", "-c", CURL, "put", *_upload(known, str(place), text.encode())]
+        client.run(argv, timeout=client.timeout, user=client.user, env={"S3_LOGIN": login}, stdin=text)
+    else:
+        # Never create the repository's own directory: its disk may not be mounted.
+        if not Path(known["path"]).is_dir():
+            raise UnknownError(f"the directory {known['path']} of repository {repo} is missing")
+        owned_files.make_directory(place.parent, client.user, mode=0o750)
+        owned_files.write(place, text, mode=0o640, user=client.user)
+
+
+def _upload(known: t.Mapping[str, str], key: str, content: bytes) -> list[str]:
+    """The arguments with which curl sends its standard input to the bucket."""
+    host, bucket = f"{known['s3-endpoint']}:{known.get('storage-port', 443)}", known["s3-bucket"]
+    root = f"{host}/{bucket}" if known.get("s3-uri-style") == "path" else f"{bucket}.{host}"
+    # A bucket with object lock requires this checksum.
+    md5 = base64.b64encode(hashlib.md5(content, usedforsecurity=False).digest()).decode()
+    return [
+        "--silent", "--show-error", "--fail", "--noproxy", "*", "--aws-sigv4", f"aws:amz:{known['s3-region']}:s3",
+        *(["--cacert", known["storage-ca-file"]] if "storage-ca-file" in known else []),
+        "--header", f"x-amz-content-sha256: {hashlib.sha256(content).hexdigest()}", "--header", f"Content-MD5: {md5}",
+        "--header", "Content-Type: text/plain", "--request", "PUT", "--data-binary", "@-", f"https://{root}{quote(key)}",
+    ]  # fmt: skip
