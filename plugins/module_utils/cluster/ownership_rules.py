@@ -158,12 +158,12 @@ def _way_out(server: Server) -> tuple[str, str]:
 
 
 def _place_findings(wanted: Wanted, found: Found) -> t.Iterator[Finding]:
+    in_use = bool(adopting(wanted, found, ""))
     for place in (*wanted.places, wanted.repository):
         if place in found.occupied and place not in found.claimed:
-            yield Finding(
-                "file", place, f"{place} ({found.occupied[place]})",
-                f"choose another host; or, if no service needs it, move it away: mv {place} {place}.own",
-            )  # fmt: skip
+            moved = f"choose another host; or, if no service needs it, move it away: mv {place} {place}.own"
+            step = f"keep {place}, because the running cluster may need it. Adopt that cluster" if in_use else moved
+            yield Finding("file", place, f"{place} ({found.occupied[place]})", step)
 
 
 def _port_findings(wanted: Wanted, found: Found) -> t.Iterator[Finding]:

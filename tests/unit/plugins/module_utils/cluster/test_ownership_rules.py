@@ -125,3 +125,9 @@ def test_all_obstacles_are_reported_at_once() -> None:
         and "a (x); c (x)" in message
     )
     assert step == "do b"
+
+
+def test_no_advice_moves_the_files_of_a_running_cluster() -> None:
+    patroni = {"/etc/patroni": "a directory with patroni.yml"}
+    assert "mv /etc/patroni" in findings(WANTED, Found(occupied=patroni))[0].next_step
+    assert findings(WANTED, Found(servers=(OWN,), occupied=patroni))[1].next_step.startswith("keep /etc/patroni")
