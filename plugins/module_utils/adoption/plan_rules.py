@@ -10,11 +10,13 @@ import typing as t
 from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.adoption.member_rules import MANAGED
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 
 Facts = t.Mapping[str, t.Any]
 #: No standby has this name. In synchronous_standby_names, it marks the value of an adoption that is not complete.
 INTERIM = "during_adoption"
+SLOWER = "Commits become synchronous, and so slower. To keep them asynchronous, set resilience_protection to async"
 
 
 @dataclass(frozen=True)
@@ -55,12 +57,14 @@ def plan(hosts: t.Mapping[str, Facts], confirmations: t.Mapping[str, int]) -> Pl
     if not begun and (found := list(_of_start(hosts, servers, primary, confirmations[primary]))):
         return Plan(obstacles=found)
     slots = sorted({server["slot"] for server in servers.values()} - {""})
-    servers = _with_slot_limit(servers, slots)
+    # Patroni keeps a slot for each member, also on standbys.
+    servers = _with_slot_limit(servers, [*slots, *(slot_name(name) for name in servers if "patroni" in servers[name])])
+    slower = confirmations[primary] > 0 and not servers[primary]["synchronous"]
     return Plan(
         adopts=True, primary=primary, members=members, interim=_interim(servers, primary), slots=slots,
         records={name: _record(servers[name]) for name in members},
-        inheritance=_inheritance(servers[primary]), notes=list(_notes(hosts, servers, primary)),
-        restart_seconds=servers[primary]["restart_seconds"],
+        inheritance=_inheritance(servers[primary]), restart_seconds=servers[primary]["restart_seconds"],
+        notes=[*_notes(hosts, servers, primary), *([SLOWER] if slower else [])],
     )  # fmt: skip
 
 

@@ -88,3 +88,13 @@ def test_commits_wait_for_as_many_standbys_as_before(names: str, handed_over: bo
 def test_no_member_limits_the_slot_of_another_program(slots: list[str], stays: bool) -> None:
     made = planned(a={"slots": slots}, b={"slot": "old"})
     assert {"max_slot_wal_keep_size" in record["kept"] for record in made.records.values()} == {stays}
+
+
+def test_the_plan_says_if_commits_become_synchronous() -> None:
+    assert "Commits become synchronous" in planned().notes[-1]
+    assert "Commits become synchronous" not in planned(a={"synchronous": "b"}).notes[-1]
+
+
+def test_the_slots_of_patroni_do_not_prevent_a_limit() -> None:
+    made = planned(a={"patroni": {}, "slots": ["b"]}, b={"patroni": {}, "slots": ["a"], "slot": "b"})
+    assert "max_slot_wal_keep_size" not in made.records["a"]["kept"]
