@@ -57,7 +57,8 @@ options:
       patroni:
         description: >-
           The member's C(name) and C(address), the C(engine), and for Patroni its C(unit), its file C(config), and the
-          C(port) of its REST API. C(members) are the names of all members.
+          C(port) of its REST API. C(tls) says whether this API uses TLS, and C(authority) is the certificate of its
+          authority. C(members) are the names of all members.
         type: dict
         required: true
 """

@@ -16,6 +16,7 @@ import failover_slot
 from foreign_site import Site
 from hand_made import PRIMARY, RULES
 from lab_hosts import eventually
+from patroni_made import PatroniCluster
 from witness import ssh
 
 NEW = "pg-a2"
@@ -38,7 +39,8 @@ def as_login(site: Site, command: str, *options: str) -> subprocess.CompletedPro
 
 
 def patroni(site: Site, path: str) -> t.Any:
-    return json.loads(site.shell("observer", f"curl -fsS http://{NEW}:8008/{path}"))
+    assert isinstance(site.cluster, PatroniCluster)
+    return json.loads(site.shell("observer", f"{site.cluster.curl(NEW)}/{path}"))
 
 
 def other_data_directory(site: Site) -> None:
@@ -189,13 +191,13 @@ def preloaded_libraries(site: Site) -> None:
 
 def own_etcd(site: Site) -> None:
     assert (
-        site.shell("store-b", "ETCDCTL_API=3 etcdctl get --print-value-only /postgresql-common/17-main/leader") == NEW
+        site.shell("store-b", "ETCDCTL_API=3 etcdctl get --print-value-only /postgresql-common/18-main/leader") == NEW
     )
     assert not any(site.lab.on(host).service("etcd").is_running for host in ("repo-a", "observer"))
 
 
 def unit_of_debians_patroni(site: Site) -> None:
-    assert all(site.lab.on(host).service("patroni@17-main").is_running for host in site.lab.members)
+    assert all(site.lab.on(host).service("patroni@18-main").is_running for host in site.lab.members)
 
 
 def pg_hba_in_etcd(site: Site) -> None:
@@ -203,9 +205,10 @@ def pg_hba_in_etcd(site: Site) -> None:
     rejecting_rule(site)
 
 
-def rest_api_with_password(site: Site) -> None:
+def rest_api_with_tls_and_password(site: Site) -> None:
     assert patroni(site, "primary")["patroni"]["scope"] == "postgres-cluster"
-    assert site.shell("observer", "curl -s -o /dev/null -w %%{http_code} -X POST %s", f"{NEW}:8008/reload") == "401"
+    reload = f"https://{NEW}:8008/reload"
+    assert site.shell("observer", "curl -sk -o /dev/null -w %%{http_code} -X POST %s", reload) == "401"
 
 
 def settings_of_autobase(site: Site) -> None:
@@ -238,7 +241,6 @@ CASES: dict[str, list[t.Callable[[Site], None]]] = {
         su, own_repository_with_history, tablespace, pg_wal_on_its_own_disk, other_locale, second_cluster_on_a_host,
         thousands_of_tables, invalid_database, row_over_1_gb_as_text, preloaded_libraries,
     ],
-    "debian_patroni": [own_etcd, unit_of_debians_patroni, pg_hba_in_etcd],
-    "upgraded": [newer_versions, two_versions_side_by_side],
-    "autobase": [rest_api_with_password, settings_of_autobase],
+    "debian_patroni": [own_etcd, unit_of_debians_patroni, pg_hba_in_etcd, newer_versions, two_versions_side_by_side],
+    "autobase": [rest_api_with_tls_and_password, settings_of_autobase],
 }  # fmt: skip

@@ -46,7 +46,12 @@ class PatroniCluster(Cluster, abc.ABC):
     def start_primary(self, lab: Lab) -> None:
         self.shell(lab, "store-b", ETCD)
         self.start_standby(lab, PRIMARY)
-        assert eventually(lambda: lab.on(PRIMARY).run("curl -f http://pg-a1:8008/primary").rc == 0, seconds=300)
+        assert eventually(lambda: lab.on(PRIMARY).run(f"{self.curl(PRIMARY)}/primary").rc == 0, seconds=300)
+
+    def curl(self, host: str) -> str:
+        """Return the beginning of a command that asks the member's REST API. A path completes it."""
+        scheme = "https" if self.inventory.get("resilience_patroni_tls") else "http"
+        return f"curl --fail --silent --insecure {scheme}://{host}:8008"
 
     def start_standby(self, lab: Lab, host: str) -> None:
         self.configure(lab, host)
@@ -75,7 +80,10 @@ class OfDebian(PatroniCluster):
 
 
 class OfAutobase(PatroniCluster):
-    """The paths, the unit and the main settings in Autobase's templates of March 2026. Autobase itself does not run."""
+    """The paths, the unit and the main settings that a run of Autobase 2.6.0 left on the lab's hosts.
+
+    Autobase also puts etcd with TLS and PgBouncer on each member, and gives all members the same certificate.
+    """
 
     UNIT = """
 [Service]
@@ -90,8 +98,9 @@ WantedBy=multi-user.target
     PARAMETERS: t.ClassVar = {
         "max_connections": "1000", "wal_level": "logical", "wal_keep_size": "1GB", "work_mem": "64MB",
         "max_locks_per_transaction": "512", "max_worker_processes": "16", "max_wal_senders": "20",
-        "max_replication_slots": "20", "archive_mode": "on", "archive_command": "cd .", "archive_timeout": "1800s",
-        "shared_buffers": "256MB", "synchronous_commit": "on", "hot_standby_feedback": "on",
+        "max_replication_slots": "20", "archive_mode": "on", "archive_command": "/bin/true",
+        "archive_timeout": "1800s", "log_directory": "/var/log/postgresql", "log_filename": "postgresql-%a.log",
+        "logging_collector": "on", "synchronous_commit": "on", "hot_standby_feedback": "on",
         "tcp_keepalives_idle": "300", "shared_preload_libraries": "pg_stat_statements,auto_explain", "ssl": "on",
         "ssl_cert_file": "/etc/tls/server.crt", "ssl_key_file": "/etc/tls/server.key", "ssl_ca_file": "/etc/tls/ca.crt",
     }  # fmt: skip
@@ -99,6 +108,7 @@ WantedBy=multi-user.target
     def configure(self, lab: Lab, host: str) -> None:
         self.create(lab, host)
         self.shell(lab, host, "find $DATA -mindepth 1 -delete; echo manual >$CONFIG/start.conf")
+        self.shell(lab, host, "rmdir $CONFIG/conf.d; sed -i /^include_dir/d $CONFIG/postgresql.conf")
         self.shell(lab, host, "printf %%s %s >/etc/systemd/system/patroni.service", self.UNIT)
         self.shell(lab, host, "install -d -o postgres -g postgres -m 0750 /etc/patroni /etc/tls")
         files = {"ca.crt": "ca.crt", "server.crt": f"{host}.crt", "server.key": f"{host}.key"}
@@ -113,17 +123,21 @@ WantedBy=multi-user.target
             "restapi": {
                 "listen": "0.0.0.0:8008", "connect_address": f"{address}:8008",
                 "authentication": {"username": "patroni", "password": PASSWORD},
+                "certfile": "/etc/tls/server.crt", "keyfile": "/etc/tls/server.key", "cafile": "/etc/tls/ca.crt",
             },
             "bootstrap": {
                 "initdb": ["data-checksums", {"encoding": "UTF8"}, {"locale": "C.UTF-8"}],
-                "dcs": {"ttl": 30, "loop_wait": 10, "postgresql": {"use_slots": True, "parameters": self.PARAMETERS}},
+                "dcs": {
+                    "ttl": 30, "loop_wait": 10, "failsafe_mode": True,
+                    "postgresql": {"use_slots": True, "use_pg_rewind": True, "parameters": self.PARAMETERS},
+                },
             },
             "postgresql": {
                 "listen": "0.0.0.0:5432", "connect_address": f"{address}:5432", "use_unix_socket": True,
                 "data_dir": "/var/lib/postgresql/17/main", "config_dir": "/etc/postgresql/17/main",
                 "bin_dir": "/usr/lib/postgresql/17/bin", "pgpass": "/var/lib/postgresql/.pgpass_patroni",
                 "authentication": {**LOGINS["authentication"], "superuser": {"username": "postgres"}},
-                "parameters": {"unix_socket_directories": "/var/run/postgresql"},
+                "parameters": {"unix_socket_directories": "/var/run/postgresql", "shared_buffers": "256MB"},
                 "create_replica_methods": ["basebackup"], "basebackup": {"checkpoint": "fast"},
             },
             "tags": {"nofailover": False, "nosync": False},
@@ -138,14 +152,8 @@ def with_older_cluster(lab: Lab, cluster: Cluster) -> None:
 
 CLUSTERS = {
     "debian_patroni": OfDebian(
-        standbys=("pg-a2",), recovery="failover_by_patroni",
-        inventory={
-            **INVENTORY, "resilience_patroni_config": "/etc/patroni/17-main.yml",
-            "resilience_patroni_unit": "patroni@17-main.service",
-        },
-    ),
-    "upgraded": OfDebian(
-        after=with_older_cluster, lab={"lab_newer_versions": True},
+        standbys=("pg-a2",), recovery="failover_by_patroni", after=with_older_cluster,
+        lab={"lab_newer_versions": True},
         inventory={
             **INVENTORY, "resilience_patroni_config": "/etc/patroni/18-main.yml",
             "resilience_patroni_unit": "patroni@18-main.service",
@@ -156,7 +164,7 @@ CLUSTERS = {
         recovery="restore",
         inventory={
             **INVENTORY, "resilience_patroni_config": "/etc/patroni/patroni.yml",
-            "resilience_patroni_unit": "patroni.service",
+            "resilience_patroni_unit": "patroni.service", "resilience_patroni_tls": True,
         },
     ),
 }  # fmt: skip

@@ -16,7 +16,7 @@ from lab_hosts import Lab
 
 PROGRAM = Path(__file__).resolve().parents[1] / "lab" / "independent_writer.py"
 #: Seconds after which a writer ends by itself.
-LONGEST = 900
+LONGEST = 5400
 
 
 class Attempt(t.NamedTuple):

@@ -58,7 +58,7 @@ class Wanted:
 
     ``roles``: the collection's roles in PostgreSQL; the probe's role is first, and owns ``database``. ``slots``: those
     of all members and receivers. ``settings``: the names in postgresql_settings. ``patroni``: the member's name and
-    address, the engine, and Patroni's unit, file and port.
+    address, the engine, and Patroni's unit, file, port, TLS and authority.
     """
 
     config_dir: str

@@ -34,8 +34,8 @@ class Originals:
 
     ``overrides``: values of ALTER SYSTEM. ``slots``: all slots; ``standby_slots``: those that the standbys used.
     ``members``: the members that had data. ``served``: whether pgBackRest's server ran. ``patroni``: its ``unit``,
-    ``path``, ``file``, ``config`` and ``dynamic`` configuration, the ``address`` of its API, and the collection's
-    settings that it had ``written``.
+    ``path``, ``file``, ``config`` and ``dynamic`` configuration, the ``address`` and ``authority`` of its API, and the
+    collection's settings that it had ``written``.
     """
 
     files: t.Mapping[str, t.Any]

@@ -31,7 +31,7 @@ def read(wanted: Wanted, run: Runner) -> Patroni | None:
         return None
     patroni = (own or running)[0]
     with contextlib.suppress(ResilienceError):
-        rest = api(patroni, wanted.patroni["address"])
+        rest = api(patroni, wanted.patroni["address"], wanted.patroni["authority"])
         # This request changes nothing, but needs the right to change.
         dynamic = rest.config(ANSWER_SECONDS)
         members = [one["name"] for one in rest.get("cluster", ANSWER_SECONDS)["members"]]
@@ -39,11 +39,14 @@ def read(wanted: Wanted, run: Runner) -> Patroni | None:
     return patroni
 
 
-def api(patroni: Patroni, address: str) -> Api:
-    """The REST API with the operator's password."""
+def api(patroni: Patroni, address: str, authority: str) -> Api:
+    """The REST API with the operator's password. With TLS, ``authority`` (PEM) must have signed its certificate."""
     user = patroni.part("restapi").get("authentication") or {}
     login = base64.b64encode(f"{user.get('username')}:{user.get('password')}".encode()).decode()
-    access = {"port": patroni.port, "plain": True, "login": f"Basic {login}" if user else ""}
+    access = {
+        "port": patroni.port, "plain": not patroni.tls, "authority": authority,
+        "login": f"Basic {login}" if user else "",
+    }  # fmt: skip
     return Api({"name": patroni.config.get("name"), "address": address, "unit": patroni.unit, "patroni": access})
 
 

@@ -55,6 +55,10 @@ class Patroni:
         port = str(self.part("restapi").get("listen", "")).rpartition(":")[2]
         return int(port) if port.isdecimal() else 0
 
+    @property
+    def tls(self) -> bool:
+        return bool(self.part("restapi").get("certfile"))
+
     def part(self, name: str) -> Config:
         return _part(self.config, name)
 
@@ -76,10 +80,10 @@ def _of_file(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
         return
     for store in sorted({OTHER_STORES[name] for name in OTHER_STORES.keys() & patroni.config.keys()}):
         yield f"Patroni keeps its state in {store}, but the collection supports only etcd. Move the cluster to etcd"
-    if patroni.part("restapi").get("certfile"):
+    if patroni.tls and patroni.part("restapi").get("verify_client") in ("optional", "required"):
         yield (
-            "Patroni's REST API uses TLS, which the collection does not support in an adopted cluster. To adopt it,"
-            " remove restapi.certfile on all members, and change the checks of your load balancer"
+            "Patroni's REST API requires client certificates, which the collection does not support in an adopted"
+            " cluster. On all members, replace restapi.verify_client with restapi.authentication, and reload Patroni"
         )
     postgresql = patroni.part("postgresql")
     if str(postgresql.get("config_dir", "")).rstrip("/") != wanted.config_dir or postgresql.get("custom_conf"):
@@ -96,17 +100,21 @@ def _of_inventory(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
         "resilience_ha_engine": ("engine", "patroni"),
         "resilience_patroni_config": ("config", patroni.path),
         "resilience_patroni_unit": ("unit", patroni.unit),
+        "resilience_patroni_tls": ("tls", patroni.tls),
         "patroni_rest_port": ("port", patroni.port),
     }
-    if wrong := [f"{name}: {value}" for name, (key, value) in variables.items() if wanted.patroni[key] != value]:
-        yield f"Patroni runs this cluster. Add to the inventory: {', '.join(wrong)}"
+    if wrong := {name: value for name, (key, value) in variables.items() if wanted.patroni[key] != value}:
+        lines = (f"{name}: {str(value).lower() if isinstance(value, bool) else value}" for name, value in wrong.items())
+        yield f"Patroni runs this cluster. Add to the inventory: {', '.join(lines)}"
 
 
 def _of_state(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
     if patroni.dynamic is None:
+        certificate = ". resilience_tls_ca must have signed restapi.certfile, for this address" if patroni.tls else ""
         yield (
             f"Patroni does not answer or accepts no change at {wanted.patroni['address']}, port {patroni.port}. Check"
             f" resilience_address, etcd, and listen, allowlist and authentication under restapi in {patroni.path}"
+            f"{certificate}"
         )
     elif unknown := sorted(set(patroni.members) - set(wanted.patroni["members"])):
         yield (

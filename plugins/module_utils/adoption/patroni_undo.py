@@ -24,6 +24,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 
+AUTHORITY = Path("/etc/fraiseql-resilience/tls/ca.crt")
+
 
 def restore(kept: Originals, receivers: t.Iterable[str], run: Runner) -> None:
     """Restore Patroni's file, and on the primary its configuration in etcd. Then wait until Patroni uses them.
@@ -36,7 +38,9 @@ def restore(kept: Originals, receivers: t.Iterable[str], run: Runner) -> None:
     _restore_file(kept, now, rules, run)
     server = member_facts.local_server(kept.config_dir, kept.port, run)
     if member_facts.read(server).primary:
-        api = patroni_facts.api(now, kept.patroni["address"])
+        # The authority may have changed since the adoption.
+        authorities = [kept.patroni.get("authority"), owned_files.read(AUTHORITY)]
+        api = patroni_facts.api(now, kept.patroni["address"], "\n".join(filter(None, authorities)))
         dynamic = api.config(COMMAND_SECONDS)
         wanted = patroni_rules.undone_dynamic(before.dynamic or {}, dynamic, rules, receivers)
         api.change("config", "PATCH", patroni.differences(wanted, dynamic) or patroni.NO_CHANGE, COMMAND_SECONDS)

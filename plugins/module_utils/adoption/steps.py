@@ -82,6 +82,7 @@ class Adoption:
         return asdict(patroni) | {
             "file": old_files.as_record(old_files.read([Place(patroni.path)])),
             "address": wanted.patroni["address"],
+            "authority": wanted.patroni["authority"],
             "written": patroni_rules.written(member, wanted.config_dir),
         }
 

@@ -84,7 +84,7 @@ def _said(
 class Api:
     """The REST API of this host's Patroni. Changes need a client certificate of the cluster's authority.
 
-    An adopted Patroni keeps its API, which has no TLS (``plain``), and may need a password.
+    An adopted Patroni keeps its API, which may have no TLS (``plain``), and may need a password.
     """
 
     def __init__(self, member: t.Mapping[str, t.Any], ask: Ask = ask) -> None:

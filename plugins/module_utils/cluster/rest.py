@@ -27,7 +27,8 @@ def ask(
     """Status and content of the answer. The content is parsed if it is JSON, else it is text.
 
     :param tls: paths of the authority's certificate, and of the client's certificate and key. Without an authority, the
-        server needs a certificate that this host trusts, or one of the authority ``or_ca``. None: HTTP without TLS.
+        server needs a certificate that this host trusts, or one of the authority ``or_ca``. ``authority`` is the
+        authority's certificate as text. None: HTTP without TLS.
     :raises OSError: the server did not answer, or not in HTTP.
     """
     connection = _connection(place, tls, timeout)
@@ -53,7 +54,7 @@ def ask(
 def _connection(place: tuple[str, int], tls: t.Mapping[str, str] | None, timeout: float) -> http.client.HTTPConnection:
     if tls is None:
         return http.client.HTTPConnection(*place, timeout=timeout)
-    context = ssl.create_default_context(cafile=tls.get("ca"))
+    context = ssl.create_default_context(cafile=tls.get("ca"), cadata=tls.get("authority") or None)
     if "or_ca" in tls:
         context.load_verify_locations(tls["or_ca"])
     if "cert" in tls:

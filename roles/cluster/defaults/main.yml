@@ -62,6 +62,8 @@ resilience_adopt: ""
 resilience_patroni_config: ""
 # systemd unit of Patroni. Only an adopted cluster can have another one.
 resilience_patroni_unit: patroni.service
+# Whether the REST API of an adopted Patroni uses TLS. The authority in resilience_tls_ca must have signed its certificate.
+resilience_patroni_tls: false
 # TCP port of PostgreSQL.
 resilience_postgresql_port: 5432
 # Data directories of other PostgreSQL clusters that stay on a member. Without this, a host with a PostgreSQL cluster is refused.

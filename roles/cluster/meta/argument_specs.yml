@@ -227,6 +227,10 @@ argument_specs:
         description: systemd unit of Patroni. Only an adopted cluster can have another one.
         type: str
         default: patroni.service
+      resilience_patroni_tls:
+        description: Whether the REST API of an adopted Patroni uses TLS. The authority in resilience_tls_ca must have signed its certificate.
+        type: bool
+        default: false
       resilience_neighbours:
         description: >-
           Data directories of other PostgreSQL clusters that stay on a member beside this one. They need their own

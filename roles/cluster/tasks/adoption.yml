@@ -16,7 +16,7 @@
       fraiseql.resilience.adoption_info:
         member: "{{ __resilience_adoptee if inventory_hostname in __resilience_members else omit }}"
         repository: "{{ omit if inventory_hostname in __resilience_members else __resilience_adopted_repository }}"
-        authority: "{{ lookup('ansible.builtin.file', resilience_tls_ca | default('', true), errors='ignore') | default('', true) }}"
+        authority: "{{ __resilience_authority }}"
         certificate: "{{ lookup('ansible.builtin.file', resilience_tls_cert | default('', true), errors='ignore') | default('', true) }}"
       register: __resilience_found
       no_log: "{{ resilience_secure_logging | bool }}"

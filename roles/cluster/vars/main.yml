@@ -271,7 +271,8 @@ __resilience_adoptee: >-
       'archive_also': postgresql_archive_also | default(''),
       'patroni': {'name': inventory_hostname, 'address': resilience_address, 'engine': resilience_ha_engine, 'unit': resilience_patroni_unit,
                   'config': resilience_patroni_config, 'port': patroni_rest_port | default(8009) | int,
-                  'members': __resilience_members}} }}
+                  'members': __resilience_members, 'tls': resilience_patroni_tls | bool, 'authority': __resilience_authority}} }}
+__resilience_authority: "{{ lookup('ansible.builtin.file', resilience_tls_ca | default('', true), errors='ignore') | default('', true) }}"
 __resilience_adopted_repository: >-
   {{ {'stanza': resilience_stanza | string, 'path': pgbackrest_repo1_path | default('/var/lib/pgbackrest'),
       'user': pgbackrest_user | default('postgres'), 'passphrase': resilience_cipher_passphrase,

@@ -26,7 +26,7 @@ __observer_descriptor: >-
                   'port': observer_gateway_port | int,
                   'database': resilience_probe_database,
                   'sslmode': observer_gateway_sslmode},
-      'patroni': {'port': patroni_rest_port | default(8009) | int} | combine({'plain': true} if resilience_patroni_config else {})
+      'patroni': {'port': patroni_rest_port | default(8009) | int} | combine({'plain': not resilience_patroni_tls | bool} if resilience_patroni_config else {})
                  if resilience_ha_engine == 'patroni' else none,
       'monitor_user': resilience_monitor_user ~ __resilience_turn,
       'probe_user': resilience_probe_user ~ __resilience_turn,

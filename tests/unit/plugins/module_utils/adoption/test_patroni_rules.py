@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patron
 FOLDER, FILE = "/etc/postgresql/17/main", "/etc/patroni/own.yml"
 CONFIG = {"name": "a", "etcd3": {}, "restapi": {"listen": "[::]:8008"}, "postgresql": {"config_dir": f"{FOLDER}/"}}
 INVENTORY = {"name": "a", "address": "a", "engine": "patroni", "unit": "patroni.service", "config": FILE, "port": 8008}
-INVENTORY |= {"members": ["a", "b"]}
+INVENTORY |= {"members": ["a", "b"], "tls": False}
 RUNNING = Patroni("patroni.service", FILE, CONFIG, {})
 
 
@@ -35,7 +35,8 @@ REFUSED = {
     "state in Consul": configured(consul={}),
     "state in ZooKeeper": configured(zookeeper={}, exhibitor={}),
     "state in Kubernetes": configured(kubernetes={}),
-    "REST API uses TLS": configured(restapi={"certfile": "x"}),
+    "inventory: resilience_patroni_tls: true": configured(restapi={"certfile": "x"}),
+    "requires client certificates": configured(restapi={"certfile": "x", "verify_client": "optional"}),
     "does not keep postgresql.conf in": configured(postgresql={"config_dir": None}),
     "calls this member 'b'": configured(name="b"),
     "is no YAML file": obstacles(dataclasses.replace(RUNNING, path="{{ x }}")),
