@@ -1,0 +1,13 @@
+---
+minor_changes:
+  - The collection works with PostgreSQL 18, pgBackRest 2.60, Patroni 4.1 and Prometheus 3.5.
+  - lab - ``lab_newer_versions`` installs these versions. Network faults also work with ``lab_ipv6``.
+  - site - adopts a Patroni whose REST API uses TLS (``resilience_patroni_tls``).
+breaking_changes:
+  - verification - content manifests are now stored below ``archive/``. Manifests below ``manifests/`` are no longer read, and can be
+    deleted. Run the playbook ``verify`` once after the upgrade; it stores a new manifest.
+  - restored_table - the new state ``removed`` removes the rows from the repository. The state ``loaded`` no longer empties them.
+bugfixes:
+  - site - refuses to adopt a cluster on the repository host, gateway or observer of another cluster with the same name.
+  - site - creates a slot again if it has lost its WAL.
+  - site - no longer advises to move the files of a cluster that can be adopted.
