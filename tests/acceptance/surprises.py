@@ -11,6 +11,8 @@ from dataclasses import dataclass
 
 #: A file without a diff, or a whole directory.
 NAMED = re.compile(r"([\w.-]+): (/\S+) changes")
+#: A file that a task removes. Its content may be secret, so it has no diff.
+REMOVED = re.compile(r"changed: \[([\w.-]+)\] => \(item=(/\S+)\)")
 #: The files of Linux users and groups. The plan shows the task that changes them.
 ACCOUNTS = re.compile(r"/etc/(passwd|group|shadow|gshadow|subuid|subgid)-?")
 #: The collection's own lists of the files that it has written.
@@ -30,7 +32,7 @@ class State:
 
 def announced(plan: str) -> dict[tuple[str, str], list[str]]:
     """Return the lines that the plan adds, by host and path. A diff precedes the line with its host."""
-    found: dict[tuple[str, str], list[str]] = {place: [] for place in NAMED.findall(plan)}
+    found: dict[tuple[str, str], list[str]] = {place: [] for place in NAMED.findall(plan) + REMOVED.findall(plan)}
     diffs: dict[str, list[str]] = {}
     lines: list[str] = []
     for line in plan.splitlines():
