@@ -235,6 +235,12 @@
       ansible.builtin.include_tasks: tasks/adoption_ended.yml
       when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
+    # The diffs of all files have followed the first copy.
+    - name: Show the plan of the adoption again
+      ansible.builtin.debug:
+        msg: "{{ __resilience_adoption_shown.msg }}"
+      when: ansible_check_mode and __resilience_adoption_shown.msg is defined
+
 - name: Mark the setup of new members as complete
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"
   gather_facts: false

@@ -71,18 +71,20 @@ class Site:
         }  # fmt: skip
 
     def step(self, state: str, table: str, *, check_mode: bool = False, **given: t.Any) -> dict[str, t.Any]:
-        """Run one state of the module. Like the playbook, remove the rows after their load."""
-        try:
-            return restored_table.act(self.params(state, table, **given), check_mode=check_mode, run=command.run)
-        finally:
-            if state == "loaded":
-                self.step("removed", table, check_mode=check_mode, **given)
+        return restored_table.act(self.params(state, table, **given), check_mode=check_mode, run=command.run)
 
     def restore(self, table: str, **given: t.Any) -> dict[str, t.Any]:
         """Restore a table, or several ones with commas in between. Returns the result of the last one."""
         present = self.step("planned", table, owner=given.get("owner"))
         extracted = self.step("extracted", table, present=present)
-        return list(self.step("loaded", table, extracted=extracted, **given)["tables"].values())[-1]
+        return list(self.load(table, extracted, **given)["tables"].values())[-1]
+
+    def load(self, table: str, extracted: dict[str, t.Any], **given: t.Any) -> dict[str, t.Any]:
+        """Load the rows, and remove them from the repository, as the playbook does."""
+        try:
+            return self.step("loaded", table, extracted=extracted, **given)
+        finally:
+            self.step("removed", table)
 
     def ask(self, script: str, role: str = "app") -> str:
         return self.cluster.ask(role, "shop", script)

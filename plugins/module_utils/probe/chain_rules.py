@@ -333,7 +333,7 @@ def _outage_check(chain: Chain, expected: bool) -> Check:
     if chain.outage is None:
         if expected:
             return Check(name, Verdict.UNKNOWN, "the ledger shows no outage, so there was nothing to recover from")
-        return Check(name, Verdict.PASSED, "clients felt no outage")
+        return Check(name, Verdict.PASSED, "the probe saw no outage while it ran")
     if chain.outage.t7_ns is None:
         return Check(name, Verdict.FAILED, "no client got a commit acknowledged after the outage")
     if chain.outage.t8_ns is None:

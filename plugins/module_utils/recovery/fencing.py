@@ -235,7 +235,8 @@ def _stop_behind_patroni(member: t.Mapping[str, t.Any], timeout: float, run: Run
     except CommandError:
         run(["systemctl", "kill", "--signal=SIGKILL", member["unit"]], timeout=10, check=False)
         run(["systemctl", "kill", "--signal=SIGKILL", member["server_unit"]], timeout=10, check=False)
-        _vanished(member)
+    # pg_ctl waits only for the postmaster. The logging collector ends after it.
+    _vanished(member)
 
 
 def _processes(member: t.Mapping[str, t.Any]) -> list[int]:

@@ -129,13 +129,20 @@ class Primary:
         kind, restart_lsn, _timeline = (
             self.ask(f'READ_REPLICATION_SLOT "{slot}"', replication="true").strip().split("|")
         )
-        # A slot that idle_replication_slot_timeout has invalidated still has its position.
-        status = f"SELECT wal_status FROM pg_catalog.pg_replication_slots WHERE slot_name = '{slot}'"
-        if restart_lsn and self.ask(status).strip() != "lost":
+        if restart_lsn and not self._is_lost(slot):
             return
         if kind:
             self.ask(f'DROP_REPLICATION_SLOT "{slot}"', replication="true")
         self.ask(f'CREATE_REPLICATION_SLOT "{slot}" PHYSICAL', replication="true")
+
+    def _is_lost(self, slot: str) -> bool:
+        """A slot that idle_replication_slot_timeout has invalidated (PostgreSQL 18) still has its position."""
+        status = f"SELECT wal_status FROM pg_catalog.pg_replication_slots WHERE slot_name = '{slot}'"
+        try:
+            return self.ask(status).strip() == "lost"
+        except CommandError:
+            # A primary without free connections still accepts standbys.
+            return False
 
     def identify(self) -> Source:
         """The primary's cluster, timeline and history, over the replication protocol: the right REPLICATION is enough.

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import typing as t
 from dataclasses import dataclass
 from pathlib import Path
@@ -28,6 +29,9 @@ SELECT string_agg(DISTINCT name, ' ') FROM pg_file_settings
 """
 #: After a failed recovery, this many bytes are read from the end of the server's log.
 LOG_TAIL_BYTES = 64 * 1024
+#: With logging_collector, this is the last line in Debian's log file.
+COLLECTED = re.compile(r'Future log output will appear in directory "(.+)"')
+NEWEST_LOG = 'cd "$1" && cd "$2" && ls -t | grep -v "[.]\\(csv\\|json\\)$" | head -n 1 | xargs -d "\\n" tail -c "$3" --'
 
 
 class RecoveryDied(UnknownError):
@@ -89,7 +93,7 @@ def await_end(member: Member, *, timeout: float, run: Runner) -> None:
         if _in_recovery(member, run) is False:
             return True
         if _unit_state(member, run) in ("failed", "inactive") and settle.expired():
-            raise RecoveryDied(fatal_lines(_read_from(member.log_file, log_begin)))
+            raise RecoveryDied(fatal_lines(_log(member, log_begin, run)))
         return None
 
     poll(ended, timeout=timeout, interval=POLL_SECONDS, what=f"the recovery on {member.unit} ends")
@@ -147,6 +151,17 @@ def _in_recovery(member: Member, run: Runner) -> bool | None:
 
 def _unit_state(member: Member, run: Runner) -> str:
     return run(["systemctl", "is-active", member.unit], timeout=10, check=False).stdout.strip()
+
+
+def _log(member: Member, begin: int, run: Runner) -> str:
+    """What the server has logged. Root does not read the collector's file, because the user postgres chooses it."""
+    text = _read_from(member.log_file, begin)
+    if not (collected := COLLECTED.search(text)):
+        return text
+    argv = ["sh", "-c", NEWEST_LOG, "log", member.data_dir, collected[1], str(LOG_TAIL_BYTES)]
+    newest = run(argv, timeout=10, user=member.os_user, check=False).stdout
+    # The file may also have the lines of earlier starts.
+    return newest.rpartition("starting PostgreSQL")[2] or text
 
 
 def _size(path: str) -> int:

@@ -110,7 +110,7 @@ def _member(one: t.Mapping[str, t.Any]) -> list[str]:
 
 
 def _window(one: t.Mapping[str, t.Any]) -> list[str]:
-    begin, end = (re.sub(r"\.\d+", "", str(one[key])) for key in ("from_time", "to_time"))
+    begin, end = (re.sub(r"\.\d+", "", str(one[key] or "unknown")) for key in ("from_time", "to_time"))
     to = f"{end}{', then a gap' if one['ends_in_gap'] else ''}"
     return [f"repository {one['repo']}", str(one["timeline"]), begin, to, str(len(one["backups"]))]
 

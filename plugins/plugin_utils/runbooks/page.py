@@ -36,6 +36,7 @@ _SHAPES: t.Final = {
 _SUPPOSED: t.Final = {
     "-u postgres psql": "the host has one PostgreSQL cluster (with several, add `--cluster 17/orders` to psql)",
     "--exact postgres": "no other PostgreSQL cluster runs on the host (ignore the processes of another cluster)",
+    "$VERSION-$INSTANCE.log": "PostgreSQL writes to Debian's log file (otherwise, see its setting log_directory)",
     "-u postgres pgbackrest": "pgBackRest runs as user postgres on repository hosts (pgbackrest_user)",
     "/received-wal/": "pg_receivewal writes to the default directory (pgbackrest_receiver_directory)",
     "/var/lib/pgbackrest": "the first repository is in /var/lib/pgbackrest (pgbackrest_repo1_path)",

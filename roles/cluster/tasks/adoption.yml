@@ -11,6 +11,9 @@
 
 - name: adoption | Plan the adoption of the cluster
   when: __resilience_adopt_asked or 'adopted' in __resilience_told
+  vars:
+    __resilience_home: "{{ patroni_region | default(hostvars[__resilience_members | first].resilience_region, true) }}"
+    __resilience_at_home: "{{ __resilience_members | map('extract', hostvars) | selectattr('resilience_region', '==', __resilience_home) }}"
   block:
     - name: adoption | Read the host's PostgreSQL and pgBackRest
       fraiseql.resilience.adoption_info:
@@ -47,8 +50,6 @@
           {{ (['this run lacks %s. An adoption needs all hosts of the cluster' | format(__resilience_left_out | sort | join(', '))]
               if __resilience_left_out and (__resilience_adoption.adopts or __resilience_adoption.obstacles) else __resilience_adoption.obstacles)
              + (__resilience_of_engine | select if __resilience_adoption.adopts or 'adopted' in __resilience_told else []) }}
-        __resilience_home: "{{ patroni_region | default(hostvars[__resilience_members | first].resilience_region, true) }}"
-        __resilience_at_home: "{{ __resilience_members | map('extract', hostvars) | selectattr('resilience_region', '==', __resilience_home) }}"
         __resilience_of_engine:
           - >-
             {{ 'resilience_ha_engine is patroni, but resilience_patroni_config is empty. Name the file of your Patroni, or use the engine manual'
@@ -80,5 +81,9 @@
 
     - name: adoption | Show what the adoption keeps and changes
       ansible.builtin.debug:
-        msg: "{{ __resilience_adoption.notes }}"
+        msg: "{{ __resilience_adoption.notes + (['Patroni will never promote ' ~ __resilience_remote | join(', ')] if __resilience_remote else []) }}"
+      vars:
+        __resilience_remote: >-
+          {{ __resilience_members | difference(__resilience_at_home | map(attribute='inventory_hostname')) | sort if resilience_patroni_config else [] }}
+      register: __resilience_adoption_shown
       when: __resilience_adoption.adopts and inventory_hostname == __resilience_speaker

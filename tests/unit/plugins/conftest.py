@@ -112,7 +112,7 @@ SWITCHOVER = {
     "outage": {"t1_ns": FAULT_NS},
     "outcomes": {"acked": 1200, "acked_unsafe": 0, "failed": 0, "unknown": 0},
     "checks": [
-        {"name": "service_recovered", "verdict": "passed", "reason": "clients felt no outage"},
+        {"name": "service_recovered", "verdict": "passed", "reason": "the probe saw no outage while it ran"},
         {"name": "no_failed_transaction", "verdict": "passed", "reason": "none of 1200 attempts failed"},
     ],
 }  # fmt: skip

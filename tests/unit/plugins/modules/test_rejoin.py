@@ -71,6 +71,7 @@ class Host:
         self.restore_helps = True
         self.told = ""
         self.slot = "physical|0/6000000|1"
+        self.wal_status = "reserved"
         self.slot_changes: list[str] = []
         self.reading_fails = False
 
@@ -126,6 +127,8 @@ class Host:
             answer = self.replicate(command)
         elif program == "psql" and command == "CHECKPOINT":
             self.done.append("checkpoint")
+        elif program == "psql" and "wal_status" in command:
+            answer = self.wal_status
         elif program == "psql":
             if self.server is None:
                 raise CommandFailed("psql ended with exit code 2", argv=argv, rc=2)
@@ -213,6 +216,12 @@ def test_a_slot_that_lost_its_wal_is_replaced(host: Host, slot: str, changes: li
     host.slot = slot
     module.act(host.given(), check_mode=False)
     assert host.slot_changes == changes
+
+
+def test_a_slot_that_was_idle_for_too_long_is_replaced(host: Host) -> None:
+    host.wal_status = "lost"
+    module.act(host.given(), check_mode=False)
+    assert host.slot_changes == ["DROP", "CREATE"]
 
 
 def test_a_busy_primary_is_asked_again(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:

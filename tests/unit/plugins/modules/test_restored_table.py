@@ -278,7 +278,7 @@ def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed
     site.ask("DROP TABLE IF EXISTS parted_1_restored; DELETE FROM parted WHERE n = 1; CREATE INDEX ON parted_1 (n);")
     names = "shop.public.parted,shop.public.log"
     present = site.step("planned", names)
-    loaded = site.step("loaded", names, extracted=site.step("extracted", names, present=present))
+    loaded = site.load(names, site.step("extracted", names, present=present))
     assert site.left() == []
     parted, log = loaded["tables"].values()
     assert parted["comparison"] == {"rows_now": 1, "rows_then": 2}
@@ -298,7 +298,7 @@ def test_a_schema_returns_with_the_large_objects_of_its_owner_only(site: Site) -
     extracted = site.step("extracted", "shop.files.*", present=site.step("planned", "shop.files.*"))
     names = ",".join(extracted["definitions"])
     assert names == 'shop.files."*",shop.files."a.b"'
-    found = site.step("loaded", names, extracted=extracted)["tables"]['shop.files."*"']
+    found = site.load(names, extracted)["tables"]['shop.files."*"']
     assert site.ask(f"SELECT object FROM {found['large_objects']}") == "5001"
     assert "1 of them did not belong to app" in found["missing_parts"]["large objects"]
     assert site.left() == []

@@ -274,6 +274,16 @@ def test_postgresql_is_stopped_separately_if_patroni_was_paused(host: Host, stop
     assert ("kill --signal=SIGKILL" in host.ran) is not stops
 
 
+def test_the_logging_collector_may_end_after_the_postmaster(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
+    host.member |= {"unit": "patroni.service", "patroni": {"port": 8009}, "os_user": "postgres"}
+    host.paused = True
+    # The collector ends only while the fence waits for it.
+    end = host.end
+    monkeypatch.setattr(host, "end", lambda: None)
+    monkeypatch.setattr(fencing, "_vanished", lambda _member: end())
+    assert host.fence()[0]
+
+
 def test_a_second_fence_changes_nothing(host: Host) -> None:
     host.fence()
     host.ran.clear()

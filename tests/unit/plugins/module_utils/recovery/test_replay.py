@@ -5,11 +5,13 @@
 
 from __future__ import annotations
 
+import dataclasses
 import typing as t
 from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import replay
@@ -79,6 +81,23 @@ def test_the_error_quotes_the_log_of_a_server_that_stopped(
     assert "earlier run" not in error.value.message
     assert error.value.changed
     assert error.value.next_step
+
+
+def test_the_error_quotes_the_log_of_the_logging_collector(
+    member: replay.Member, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(replay, "Deadline", lambda _seconds: Over())
+    (tmp_path / "own").mkdir()
+    (tmp_path / "own/Sat.log").write_text("FATAL:  earlier\nLOG:  starting PostgreSQL 17\nFATAL:  target not reached\n")
+    (tmp_path / "own/Sat.csv").write_text("other")
+
+    def dies(argv: t.Sequence[str], **given: t.Any) -> Completed:
+        Path(member.log_file).write_text('HINT:  Future log output will appear in directory "own".\n')
+        return command.run(argv, timeout=60) if argv[0] == "sh" else Host(None, unit="failed")(argv, **given)
+
+    with pytest.raises(replay.RecoveryDied) as error:
+        replay.await_end(dataclasses.replace(member, data_dir=str(tmp_path)), timeout=5, run=dies)
+    assert error.value.message.endswith("had ended: FATAL:  target not reached")
 
 
 class Over:
