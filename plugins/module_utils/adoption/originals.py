@@ -93,9 +93,16 @@ def unrestored(originals: Originals) -> list[str]:
 
 
 def restore_overrides(originals: Originals) -> None:
-    """Write the values of ALTER SYSTEM again. ALTER SYSTEM itself would take a list for one name."""
+    """Write the values of ALTER SYSTEM again. ALTER SYSTEM itself would take a list for one name.
+
+    First remove the collection's values. pgBackRest writes them when it restores a standby.
+    """
+    path = Path(originals.data_dir, "postgresql.auto.conf")
+    lines = (owned_files.read(path) or "").splitlines(keepends=True)
+    if (theirs := [line for line in lines if "/fraiseql-resilience/" not in line]) != lines:
+        owned_files.write(path, "".join(theirs), mode=0o600)
     for name, value in originals.overrides.items():
-        append(Path(originals.data_dir, "postgresql.auto.conf"), name + " = " + literal(value.replace("\\", "\\\\")))
+        append(path, name + " = " + literal(value.replace("\\", "\\\\")))
 
 
 def append(path: Path, line: str) -> None:
