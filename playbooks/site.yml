@@ -235,7 +235,7 @@
       ansible.builtin.include_tasks: tasks/adoption_ended.yml
       when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
-    # The diffs of all files have followed the first copy.
+    # With --diff, the diffs push the first output of the plan off the screen.
     - name: Show the plan of the adoption again
       ansible.builtin.debug:
         msg: "{{ __resilience_adoption_shown.msg }}"

@@ -10,6 +10,6 @@ breaking_changes:
 bugfixes:
   - restore - with Patroni, the fence waits until the logging collector has ended. Before, the restore could stop with all members down.
   - restore - if the recovery fails, the error also quotes the log of the logging collector.
-  - site - refuses to adopt a cluster on the repository host, gateway or observer of another cluster with the same name.
+  - site - refuses an adoption if the repository host, a gateway or an observer already serves another cluster with the same name.
   - site - creates a slot again if it has lost its WAL.
   - site - no longer advises to move the files of a cluster that can be adopted.

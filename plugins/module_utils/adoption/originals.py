@@ -95,7 +95,7 @@ def unrestored(originals: Originals) -> list[str]:
 def restore_overrides(originals: Originals) -> None:
     """Write the values of ALTER SYSTEM again. ALTER SYSTEM itself would take a list for one name.
 
-    First remove the collection's values. pgBackRest writes them when it restores a standby.
+    First remove lines that name the collection's files. pgBackRest writes such a restore_command on a new standby.
     """
     path = Path(originals.data_dir, "postgresql.auto.conf")
     lines = (owned_files.read(path) or "").splitlines(keepends=True)

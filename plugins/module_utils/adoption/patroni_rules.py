@@ -82,7 +82,7 @@ def _of_file(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
         yield f"Patroni keeps its state in {store}, but the collection supports only etcd. Move the cluster to etcd"
     if patroni.tls and patroni.part("restapi").get("verify_client") in ("optional", "required"):
         yield (
-            "Patroni's REST API requires client certificates, which the collection does not support in an adopted"
+            "Patroni's REST API checks client certificates, which the collection does not support in an adopted"
             " cluster. On all members, replace restapi.verify_client with restapi.authentication, and reload Patroni"
         )
     postgresql = patroni.part("postgresql")
@@ -110,11 +110,11 @@ def _of_inventory(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
 
 def _of_state(patroni: Patroni, wanted: Wanted) -> t.Iterator[str]:
     if patroni.dynamic is None:
-        certificate = ". resilience_tls_ca must have signed restapi.certfile, for this address" if patroni.tls else ""
+        certificate = ". Its certificate must be valid for this address, and signed by resilience_tls_ca"
         yield (
             f"Patroni does not answer or accepts no change at {wanted.patroni['address']}, port {patroni.port}. Check"
             f" resilience_address, etcd, and listen, allowlist and authentication under restapi in {patroni.path}"
-            f"{certificate}"
+            f"{certificate if patroni.tls else ''}"
         )
     elif unknown := sorted(set(patroni.members) - set(wanted.patroni["members"])):
         yield (

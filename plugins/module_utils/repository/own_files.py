@@ -43,7 +43,7 @@ def options(client: Client, repo: int) -> dict[str, str]:
     section = "".join(re.findall(r"(?ms)^\[global\]$(.*?)(?=^\[|\Z)", owned_files.read(Path(path)) or ""))
     found = dict(re.findall(rf"(?m)^(repo{repo}-[\w-]+|io-timeout|lock-path|log-path)=(.*?)\s*$", section))
     if not any(name.startswith("repo") for name in found):
-        raise UnknownError(f"{path} has no repository {repo} that this host can write to")
+        raise UnknownError(f"{path} has no repository {repo} to write to. The playbook site writes this file")
     return found
 
 
@@ -89,7 +89,7 @@ def put_plain(client: Client, repo: int, path: str, text: str) -> None:
     else:
         # Never create the repository's own directory: its disk may not be mounted.
         if not Path(known["path"]).is_dir():
-            raise UnknownError(f"the directory {known['path']} of repository {repo} is missing")
+            raise UnknownError(f"the directory {known['path']} of repository {repo} is missing. Is its disk mounted?")
         owned_files.make_directory(place.parent, client.user, mode=0o750)
         owned_files.write(place, text, mode=0o640, user=client.user)
 

@@ -63,7 +63,10 @@ class StoredRows:
         :raises UnknownError: the repository has no rows of this table.
         """
         if not (parts := own_files.listed(self.client, self.repo, self._of(table))):
-            raise UnknownError(f"repository {self.repo} does not have the rows of {table} any more")
+            raise UnknownError(
+                f"repository {self.repo} does not have the rows of {table}. Another run may have removed them",
+                next_step="run the playbook restore_table again",
+            )
         folder = next(iter(parts.values())).rpartition("/")[0]
         return f"{self._for_each(folder, self._of(table), 'repo-get')} | {CIPHER} -d | gzip -dc"
 

@@ -68,8 +68,8 @@
       fraiseql.resilience.require:
         that: __resilience_served | length == 0 or __resilience_served | intersect(__resilience_addresses) | length > 0
         message: >-
-          {{ resilience_cluster }} cannot be adopted: {{ inventory_hostname }} already serves another cluster with the same name, at
-          {{ __resilience_served | join(', ') }}
+          {{ resilience_cluster }} cannot be adopted: {{ inventory_hostname }} already serves another cluster with the same name. That
+          cluster has the addresses {{ __resilience_served | join(', ') }}
         kind: input
         next_step: give each cluster its own name, and its own gateways and observers
       vars:
@@ -81,7 +81,9 @@
 
     - name: adoption | Show what the adoption keeps and changes
       ansible.builtin.debug:
-        msg: "{{ __resilience_adoption.notes + (['Patroni will never promote ' ~ __resilience_remote | join(', ')] if __resilience_remote else []) }}"
+        msg: >-
+          {{ __resilience_adoption.notes
+             + (['Patroni will never promote members outside patroni_region: ' ~ __resilience_remote | join(', ')] if __resilience_remote else []) }}
       vars:
         __resilience_remote: >-
           {{ __resilience_members | difference(__resilience_at_home | map(attribute='inventory_hostname')) | sort if resilience_patroni_config else [] }}

@@ -15,10 +15,10 @@
       198.19.0.0/16; bookworm or trixie; root, sudo or su
     kind: input
 
-- name: preflight | Check that Debian testing fits the release
+- name: preflight | Check that lab_newer_versions is used with trixie
   fraiseql.resilience.require:
     that: lab_debian_release == 'trixie' or not lab_newer_versions | bool
-    message: "lab_newer_versions needs the lab_debian_release trixie, not {{ lab_debian_release }}"
+    message: "lab_debian_release is {{ lab_debian_release }}, but lab_newer_versions needs trixie"
     kind: input
 
 - name: preflight | Check that lab_directory has no other files

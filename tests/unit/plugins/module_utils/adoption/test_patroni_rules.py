@@ -36,7 +36,7 @@ REFUSED = {
     "state in ZooKeeper": configured(zookeeper={}, exhibitor={}),
     "state in Kubernetes": configured(kubernetes={}),
     "inventory: resilience_patroni_tls: true": configured(restapi={"certfile": "x"}),
-    "requires client certificates": configured(restapi={"certfile": "x", "verify_client": "optional"}),
+    "checks client certificates": configured(restapi={"certfile": "x", "verify_client": "optional"}),
     "does not keep postgresql.conf in": configured(postgresql={"config_dir": None}),
     "calls this member 'b'": configured(name="b"),
     "is no YAML file": obstacles(dataclasses.replace(RUNNING, path="{{ x }}")),
