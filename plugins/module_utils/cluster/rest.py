@@ -54,7 +54,9 @@ def ask(
 def _connection(place: tuple[str, int], tls: t.Mapping[str, str] | None, timeout: float) -> http.client.HTTPConnection:
     if tls is None:
         return http.client.HTTPConnection(*place, timeout=timeout)
-    context = ssl.create_default_context(cafile=tls.get("ca"), cadata=tls.get("authority") or None)
+    # A bundle may have comments that are not ASCII.
+    authority = tls.get("authority", "").encode("ascii", "ignore").decode()
+    context = ssl.create_default_context(cafile=tls.get("ca"), cadata=authority or None)
     if "or_ca" in tls:
         context.load_verify_locations(tls["or_ca"])
     if "cert" in tls:

@@ -28,8 +28,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import serves
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.own_files import LOCKED
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import (
-    LOCKED,
     Client,
     Stanza,
     demand_readable,
@@ -181,7 +181,7 @@ def _push(client: Client, path: str) -> None:
         try:
             client.call("--no-archive-async", "archive-push", path)
         except CommandFailed as error:
-            if error.rc != LOCKED:
+            if LOCKED not in error.stderr_tail:
                 raise
             return None
         return True

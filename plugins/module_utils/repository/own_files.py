@@ -17,7 +17,7 @@ import re
 import shlex
 import typing as t
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, urlsplit
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
@@ -26,9 +26,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 CONFIGURATION = "/etc/pgbackrest.conf"
 #: The folder of an archive: PostgreSQL's version, and a number that grows with each upgrade.
 ARCHIVE = re.compile(r"[\d.]+-(\d+)")
-#: The exit code of pgBackRest while another archive-push holds the lock on the repository host.
-LOCKED = 50
-WRITE_AND_PUSH = 'set -e; here=$(mktemp -d); trap \'rm -r "$here"\' EXIT; FILE=$here/$1; cat >"$FILE"; '
+#: pgBackRest says this while another archive-push holds the lock on the repository host. Its exit code varies.
+LOCKED = "unable to acquire lock"
+#: Ends the shell after any other error.
+RETRY = f'code=$?; case $said in *"{LOCKED}"*) sleep 0.2 ;; *) echo "$said" >&2; exit $code ;; esac'
+#: TMPDIR may name a directory of root.
+WRITE_AND_PUSH = 'set -e; here=$(mktemp -dp /tmp); trap \'rm -r "$here"\' EXIT; FILE=$here/$1; cat >"$FILE"; '
 #: Other users could read the key in an argument.
 CURL = 'exec curl --config <(printf "%s\\n" "$S3_LOGIN") "$@"'
 
@@ -51,7 +54,7 @@ def pushing(client: Client, repo: int) -> tuple[str, dict[str, str]]:
     """Return a shell command that stores the file ``$FILE`` in this repository only, and the command's environment."""
     argv = [client.program, "--no-config", f"--stanza={client.stanza}", "--log-level-console=off"]
     push = shlex.join([*argv, "--log-level-stderr=warn", "archive-push"])
-    command = f'until {push} "$FILE"; do code=$?; [ $code = {LOCKED} ] || exit $code; sleep 0.2; done'
+    command = f'until said=$({push} "$FILE" 2>&1); do {RETRY}; done'
     own = {f"PGBACKREST_{name.upper().replace('-', '_')}": value for name, value in options(client, repo).items()}
     return command, {**client.env, **own}
 
@@ -96,7 +99,10 @@ def put_plain(client: Client, repo: int, path: str, text: str) -> None:
 
 def _upload(known: t.Mapping[str, str], key: str, content: bytes) -> list[str]:
     """The arguments with which curl sends its standard input to the bucket."""
-    host, bucket = f"{known['s3-endpoint']}:{known.get('storage-port', 443)}", known["s3-bucket"]
+    # pgBackRest also accepts an endpoint with a scheme or a port.
+    endpoint = urlsplit("//" + known["s3-endpoint"].removeprefix("https://"))
+    host = endpoint.netloc if endpoint.port else f"{endpoint.netloc}:{known.get('storage-port', 443)}"
+    bucket = known["s3-bucket"]
     root = f"{host}/{bucket}" if known.get("s3-uri-style") == "path" else f"{bucket}.{host}"
     # A bucket with object lock requires this checksum.
     md5 = base64.b64encode(hashlib.md5(content, usedforsecurity=False).digest()).decode()

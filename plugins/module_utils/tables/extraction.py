@@ -85,7 +85,7 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
     left = stored.of_other_runs()
     stored.remove_later()
     with copied(request, place, client, deadline) as (server, seconds):
-        # A run that just ended here may have stored rows. After the restore, its load has begun to read them.
+        # Rows of a killed run. They stay until now, because a run that has just left this host may still load them.
         stored.remove_files(left)
         definitions = {table: _definition(order, table, server) for table in _tables(order, server)}
         large_objects.demand_own_names(definitions)

@@ -52,8 +52,9 @@ def take(known: dict[str, t.Any], member: dict[str, t.Any]) -> int:
     for repo in known["repos"]:
         try:
             print(f"{content_store.put(client, repo, manifest)} is in repository {repo}")
-        except CommandError as error:
-            print(f"could not store the manifest in repository {repo}: {error.message}: {error.stderr_tail.strip()}")
+        except ResilienceError as error:
+            said = error.stderr_tail.strip() if isinstance(error, CommandError) else ""
+            print(f"could not store the manifest in repository {repo}: {error.message}. {said}")
             missed = 1
     for name, reason in manifest["unseen"].items():
         print(f"the content manifest lacks {name}: {reason}")

@@ -134,15 +134,15 @@ def test_the_first_deleted_or_overwritten_object_is_the_start_of_the_damage(buck
 
 
 def test_other_files_in_the_bucket_are_no_damage_and_are_restored(bucket: Bucket) -> None:
-    """For example, the catalogue is replaced with each backup, and manifests of content are removed."""
-    catalogue, manifest = PREFIX + "resilience/lab/catalogue.jsonl", PREFIX + "manifests/lab/1.json"
+    """For example, the catalogue is replaced with each backup, and an operator removes a note."""
+    catalogue, note = PREFIX + "resilience/lab/catalogue.jsonl", PREFIX + "notes/1.json"
     bucket.put(catalogue, 1 * DAY, "one")
     good = bucket.put(catalogue, 2 * DAY, "two")
-    kept = bucket.put(manifest, 2 * DAY)
+    kept = bucket.put(note, 2 * DAY)
     bucket.put(catalogue, 10 * DAY, "evil")
-    bucket.delete(manifest, 10 * DAY)
+    bucket.delete(note, 10 * DAY)
     assert bucket.damages() == []
-    assert bucket.plan(10 * DAY) == [("unmark", manifest, kept.id), ("copy", catalogue, good.id)]
+    assert bucket.plan(10 * DAY) == [("unmark", note, kept.id), ("copy", catalogue, good.id)]
 
 
 def test_a_repository_with_an_earlier_key_has_its_own_retention(bucket: Bucket) -> None:
