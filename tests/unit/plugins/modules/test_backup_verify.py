@@ -145,6 +145,9 @@ def foreign_history(fork: Fork) -> None:
     """Add the history file of a promoted server that archived by mistake."""
     client = Client(command.run, STANZA, options=(f"--config={fork.place.configuration}",))
     own_files.put(client, 1, "00000063.history", "1\t0/3000000\tof a drill\n")
+    [history] = files_of(fork, f"archive/{STANZA}/*/00000063.history")
+    old = segments(fork)[0].stat().st_mtime - 60
+    os.utime(history, (old, old))
 
 
 def wrong_key(fork: Fork) -> None:
