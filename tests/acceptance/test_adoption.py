@@ -48,6 +48,7 @@ def site(name: str) -> t.Iterator[Site]:
 
 @pytest.fixture(scope="module")
 def before(site: Site) -> surprises.State:
+    site.describe(site.cluster.inventory)
     return state(site)
 
 
