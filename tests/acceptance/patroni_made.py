@@ -108,7 +108,6 @@ WantedBy=multi-user.target
     def configure(self, lab: Lab, host: str) -> None:
         self.create(lab, host)
         self.shell(lab, host, "find $DATA -mindepth 1 -delete; echo manual >$CONFIG/start.conf")
-        self.shell(lab, host, "rmdir $CONFIG/conf.d; sed -i /^include_dir/d $CONFIG/postgresql.conf")
         self.shell(lab, host, "printf %%s %s >/etc/systemd/system/patroni.service", self.UNIT)
         self.shell(lab, host, "install -d -o postgres -g postgres -m 0750 /etc/patroni /etc/tls")
         files = {"ca.crt": "ca.crt", "server.crt": f"{host}.crt", "server.key": f"{host}.key"}
