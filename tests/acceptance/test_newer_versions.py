@@ -23,7 +23,7 @@ def test_the_cluster_recovers_from_every_disaster(record_property: t.Callable[[s
     with series.on_new_lab():
         verdicts = series.run("disasters")
         # The role monitoring checks that Prometheus has loaded its rules, and reaches its targets.
-        monitored = series.play("site", "--tags=upkeep", "-e", "resilience_monitoring=true")
+        monitored = series.play("site", "-e", "resilience_monitoring=true")
         lab = Lab(series.folder / "lab")
         assert lab.said("pg-a1", "cat /var/lib/postgresql/*/main/PG_VERSION") == "18"
         for package, lowest in LOWEST.items():
