@@ -20,9 +20,6 @@ flip() { # a byte in the middle of a file
   printf '%b' "\\$(printf '%03o' $((byte ^ 255)))" | dd of="$1" bs=1 seek="$at" count=1 conv=notrunc status=none
 }
 repository() { sed -n 's/^repo1-path=//p' "$conf"; }
-owner() { stat --format %U "$(repository)"; }
-# pgBackRest refuses to run as root from version 2.59 on.
-pgbackrest() { runuser --user="$(owner)" -- pgbackrest "$@"; }
 # The second newest segment of the newest timeline, so that WAL continues after it.
 segment() {
   find "$(repository)/archive/$1" -regextype posix-extended -regex '.*/[0-9A-F]{24}-[0-9a-f]{40}(\.[a-z0-9]+)?' -printf '%f %p\n' |
@@ -78,7 +75,7 @@ foreign_history)
   pushed=$(mktemp --directory)
   printf '1\t0/1000000\tno recovery target specified\n' >"$pushed/00000063.history"
   { echo '[global]' && sed -n '/^\[global:/q; /^repo1-/p' "$conf"; } >"$pushed/pgbackrest.conf"
-  chown --recursive "$(owner)" "$pushed"
+  chown --recursive postgres "$pushed"
   pgbackrest --config="$pushed/pgbackrest.conf" --stanza="$stanza" archive-push "$pushed/00000063.history"
   rm -r "$pushed"
   file=$(repository)/archive/$stanza/$version/00000063.history
