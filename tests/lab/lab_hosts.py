@@ -173,6 +173,10 @@ class Lab:
         )  # fmt: skip
         return Played(ended.returncode, " ".join(f"{ended.stdout} {ended.stderr}".split()))
 
+    def addresses(self, name: str) -> set[str]:
+        """Return the host's IPv4 address, and its IPv6 address if it has one."""
+        return set(self.said(name, "hostname --all-ip-addresses").split())
+
     def podman(self, name: str, verb: str, *options: str) -> list[str]:
         """Return the command that changes the host's container on this machine."""
         plug = self.variable(name, "resilience_fence_agent")["options"]["plug"]

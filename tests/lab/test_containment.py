@@ -41,6 +41,7 @@ def test_each_region_has_its_own_address_block(lab: Lab) -> None:
 
 
 def test_every_host_resolves_the_names_of_all_others(lab: Lab) -> None:
-    for name in lab.group("all"):
-        for other in lab.group("all"):
-            assert lab.variable(other, "ansible_host") in lab.said(name, "getent ahostsv4 %s", other), (name, other)
+    for other in lab.group("all"):
+        addresses = lab.addresses(other)
+        for name in lab.group("all"):
+            assert lab.said(name, "getent ahosts %s", other).split()[0] in addresses, (name, other)

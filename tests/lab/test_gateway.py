@@ -51,7 +51,7 @@ def test_haproxy_sends_clients_only_to_the_primary(lab: Lab, wait: t.Callable[..
 
 def test_the_gateway_connects_to_the_primary(lab: Lab, application: dict[str, t.Any]) -> None:
     answer = lab.client("SELECT pg_is_in_recovery(), host(inet_server_addr())", **application)
-    assert answer.rows == [["False", lab.variable(lab.primary, "ansible_host")]], answer.error
+    assert answer.rows in [[["False", address]] for address in lab.addresses(lab.primary)], answer.error
 
 
 def test_acknowledged_rows_are_on_the_primary(lab: Lab, application: dict[str, t.Any]) -> None:
