@@ -60,6 +60,8 @@ def run(*command: str) -> subprocess.Popen[str]:
 
 @pytest.fixture(scope="module")
 def wire(lab: Lab) -> Wire:
+    if len(lab.addresses(lab.primary)) > 1:
+        pytest.skip("the capture reads only IPv4, and this lab uses IPv6")
     marker, in_clear = (f"wire-marker-{uuid.uuid4()}" for _way in range(2))
     secrets = [value for value in lab.secrets.values() if len(value) >= SECRET_LENGTH]
     hosts = {host for group in ("members", "repositories", "gateways", "observers") for host in lab.group(group)}
