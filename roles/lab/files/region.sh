@@ -43,9 +43,13 @@ NFT
 listed() { printf '%s, ' "${@#*:}" | sed 's/, $//'; }
 # The IPv6 addresses of those hosts that run; empty in a lab without IPv6.
 listed_ipv6() {
-  local hosts=("${@%:*}")
-  { podman container inspect --format '{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}' "${hosts[@]/#/$lab-}" 2>/dev/null || true; } |
-    xargs | tr ' ' ,
+  local pair names=()
+  for pair in "$@"; do
+    # A lost host has no container.
+    if podman container exists "$lab-${pair%:*}"; then names+=("$lab-${pair%:*}"); fi
+  done
+  [ ${#names[@]} != 0 ] || return 0
+  podman container inspect --format '{{range .NetworkSettings.Networks}}{{.GlobalIPv6Address}}{{end}}' "${names[@]}" | xargs | tr ' ' ,
 }
 
 case $verb in
