@@ -69,6 +69,12 @@ def lab() -> t.Iterator[Lab]:
     yield from created(LAB)
 
 
+@pytest.fixture
+def fresh_lab() -> t.Iterator[Lab]:
+    """A lab that the test may leave broken."""
+    yield from created(LAB)
+
+
 @pytest.fixture(scope="module")
 def application_lab() -> t.Iterator[Lab]:
     """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
