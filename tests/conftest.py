@@ -28,6 +28,13 @@ def pytest_configure(config: pytest.Config) -> None:
         config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP)))
 
 
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Reports name the reported cases that a test repeats."""
+    for item in items:
+        if cases := [case for mark in item.iter_markers("reported") for case in mark.args]:
+            item.user_properties.append(("reported", " ".join(cases)))
+
+
 @pytest.fixture(scope="session")
 def lab() -> Lab:
     # Unit tests do without testinfra.

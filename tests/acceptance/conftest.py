@@ -7,7 +7,8 @@ The fixture ``lab`` creates one lab for all tests, or uses the lab in RESILIENCE
 
     RESILIENCE_LAB=.lab .venv/bin/pytest tests/acceptance -k plans
 
-After a failed test, the lab is repaired before the next test.
+After a failed test, this lab is repaired before the next test. ``fresh_lab`` is a new lab for one test. Both start
+from a saved copy (saved_lab.py).
 """
 
 from __future__ import annotations
@@ -21,8 +22,9 @@ import following
 import pytest
 from advice_faults import in_inventory
 from lab_hosts import Lab
-from labs import FOLDER, LAB, play
+from labs import FOLDER, FRESH, LAB
 from rounds import Bench
+from saved_lab import SavedLab
 
 HERE = Path(__file__).parent
 #: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
@@ -55,13 +57,12 @@ def created(lab: dict[str, t.Any]) -> t.Iterator[Lab]:
     if given := os.environ.get("RESILIENCE_LAB"):
         yield Lab(Path(given))
         return
-    play("lab_down", "localhost,", lab)
+    saved = SavedLab.of(lab)
     try:
-        play("lab_up", "localhost,", lab)
-        play("site", f"{lab['lab_directory']}/inventory.yml", lab)
-        yield Lab(Path(lab["lab_directory"]))
+        saved.ensure()
+        yield saved.restore()
     finally:
-        play("lab_down", "localhost,", lab)
+        saved.remove_lab()
 
 
 @pytest.fixture(scope="session")
@@ -72,7 +73,7 @@ def lab() -> t.Iterator[Lab]:
 @pytest.fixture
 def fresh_lab() -> t.Iterator[Lab]:
     """A lab that the test may leave broken."""
-    yield from created(LAB)
+    yield from created(FRESH)
 
 
 @pytest.fixture(scope="module")

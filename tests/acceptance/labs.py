@@ -7,10 +7,12 @@ from __future__ import annotations
 
 import json
 import subprocess
+import sys
 import typing as t
 from pathlib import Path
 
 TOP = Path(__file__).parents[2]
+PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"
 FOLDER = TOP / "build" / "acceptance"
 #: Name and addresses differ from those of every other lab.
 LAB = {
@@ -18,9 +20,14 @@ LAB = {
     "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
     "resilience_evidence_directory": str(FOLDER / "evidence"),
 }  # fmt: skip
+#: The lab without monitoring that each test with the fixture ``fresh_lab`` gets anew.
+FRESH = {
+    **LAB, "lab_name": "fresh", "lab_subnet": "198.19.112.0/20", "lab_directory": str(FOLDER / "fresh"),
+    "lab_monitoring": False,
+}  # fmt: skip
 
 
-def play(playbook: str, inventory: str, lab: dict[str, t.Any]) -> None:
+def play(playbook: str, inventory: str, lab: dict[str, t.Any], *options: str) -> None:
     variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
-    command = ["ansible-playbook", "-i", inventory, *variables, f"fraiseql.resilience.{playbook}"]
+    command = [PLAYBOOK, "-i", inventory, *variables, f"fraiseql.resilience.{playbook}", *options]
     subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)

@@ -3,7 +3,7 @@
 #
 # Environment: LAB (name), LAB_DIRECTORY, LAB_IMAGE, LAB_HOSTS (host:address ...), LAB_LOGIN (root, sudo or su), LAB_SANDBOX (yes: systemd
 # can confine services), LAB_COMPILE_ONCE (yes: install compile_once.py), LAB_JUMP (address of the jump host, if any),
-# LAB_TIMEOUT (seconds).
+# LAB_TIMEOUT (seconds), LAB_SAVED (if set, a new host starts from the image LAB_SAVED-HOST, with its saved disks).
 # LAB_CHECK=yes only prints what would change.
 set -euo pipefail
 host=$1 address=$2
@@ -27,7 +27,7 @@ not_removed() {
 }
 
 run() {
-  local options=() addresses=ip=$address
+  local options=() addresses=ip=$address image=${LAB_SAVED:+$LAB_SAVED-$host}
   for pair in $LAB_HOSTS; do
     options+=(--add-host "$pair")
     [[ $pair != "$host":*::* ]] || addresses+=,ip6=${pair#*:}
@@ -39,7 +39,7 @@ run() {
   # In Podman's default cgroup, all hosts together get only the CPU time of one worker of Ansible. Commits then wait for seconds.
   podman run --detach --quiet --name "$container" --hostname "$host" --label "$label=$LAB" --systemd=always --cgroup-parent / \
     --network "$LAB:$addresses,mac=$mac" "${options[@]}" --shm-size 256m --security-opt label=disable \
-    --cap-add "NET_ADMIN${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "$LAB_IMAGE" >/dev/null 8>&- || {
+    --cap-add "NET_ADMIN${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "${image:-$LAB_IMAGE}" >/dev/null 8>&- || {
     podman rm --force --volumes --ignore "$container" >/dev/null
     fail "podman could not run it"
   }

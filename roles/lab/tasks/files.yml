@@ -15,7 +15,7 @@
 # This command needs the lab's folder to exist. So a killed run that still continues cannot create the folder again after lab_down.
 - name: files | Create the subdirectories of the lab
   ansible.builtin.command:
-    argv: [install, --directory, --mode=0700, ssh, pki, group_vars, group_vars/all, hosts, "{{ lab_control_directory }}"]
+    argv: [install, --directory, --mode=0700, ssh, pki, group_vars, group_vars/all, hosts]
     chdir: "{{ lab_path }}"
     creates: "{{ lab_path }}/hosts"
 

@@ -1,4 +1,12 @@
 ---
+# It is outside the lab's folder if that path is long. So a reboot removes it, and a saved lab lacks it.
+- name: run | Create the directory for SSH's sockets
+  ansible.builtin.file:
+    path: "{{ lab_control_directory }}"
+    state: directory
+    mode: "0700"
+  when: lab_control_directory != lab_path ~ '/ssh'
+
 - name: run | Create the network of the lab
   ansible.builtin.command:
     argv: ["{{ role_path }}/files/network.sh", up, "{{ lab_name }}", "{{ lab_subnet }}", "{{ lab_range }}", "{{ lab_ipv6_prefix }}"]
@@ -27,6 +35,7 @@
       LAB_JUMP: "{{ lab_ssh_addresses.jump | default('') }}"
       LAB_LOGIN: "{{ lab_login }}"
       LAB_SANDBOX: "{{ 'yes' if lab_sandbox | bool else '' }}"
+      LAB_SAVED: "{{ lab_saved_images }}"
       LAB_TIMEOUT: "{{ lab_boot_timeout }}"
 
 # SSH would first try an old connection to the replaced host.

@@ -53,6 +53,8 @@ lab_receiving_hosts: >-
 lab_cut_seconds: 600
 # A fault of a runbook ends by itself after this many seconds.
 lab_fault_seconds: 600
+# Tests start the hosts from saved images with this prefix. Empty for new hosts.
+lab_saved_images: ""
 # Call of storage.sh for the data of lab_faulty_host. VERB is replaced.
 lab_storage: ["{{ role_path }}/files/storage.sh", VERB, "{{ lab_name }}", "{{ lab_path }}", "{{ lab_faulty_host }}", /var/lib/postgresql]
 # Maximum size of that storage in MB. It uses disk space only as it is filled.
@@ -72,18 +74,9 @@ lab_identity: >-
 lab_user: "{{ 'root' if lab_login == 'root' else 'ops' }}"
 
 # Packages of all hosts. The hosts cannot reach a mirror, so the image contains all packages that the other roles install.
-lab_packages: >-
-  {{ lab_packages_always + (lab_packages_monitoring if lab_monitoring | bool else [])
-     + (lab_packages_newer | product(['forky']) | map('join', '/') if lab_newer_versions | bool else []) }}
-lab_packages_newer: "{{ ['postgresql-' ~ lab_newer_postgresql, 'patroni', 'pgbackrest'] + (['prometheus'] if lab_monitoring | bool else []) }}"
+lab_packages: "{{ lab_packages_always + (lab_packages_newer | product(['forky']) | map('join', '/') if lab_newer_versions | bool else []) }}"
+lab_packages_newer: ["postgresql-{{ lab_newer_postgresql }}", patroni, pgbackrest, prometheus]
 lab_newer_postgresql: 18
-lab_packages_monitoring:
-  - prometheus
-  - prometheus-alertmanager
-  - prometheus-blackbox-exporter
-  - prometheus-node-exporter
-  - prometheus-postgres-exporter
-  - python3-markdown-it
 lab_packages_always:
   - acl
   - ca-certificates
@@ -104,12 +97,18 @@ lab_packages_always:
   - postgresql
   - postgresql-client
   - procps
+  - prometheus
+  - prometheus-alertmanager
+  - prometheus-blackbox-exporter
+  - prometheus-node-exporter
+  - prometheus-postgres-exporter
   - psmisc
   - python3
   - python3-apt
   - python3-cryptography
   - python3-etcd
   - python3-httptools
+  - python3-markdown-it
   - python3-prometheus-client
   - python3-psycopg2
   - python3-uvicorn
