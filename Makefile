@@ -12,6 +12,12 @@ LAB ?=
 # How the lab fails over when its primary is lost: manual (the playbook failover promotes) or patroni (Patroni promotes).
 # A lab can change from manual to patroni, but not back.
 ENGINE ?= manual
+# The folders of the lab, and of the evidence of its drills. A second lab also needs its own lab_name and lab_subnet in LAB.
+RESILIENCE_LAB ?= .lab
+RESILIENCE_EVIDENCE ?= evidence
+OF_LAB = -e lab_directory=$(RESILIENCE_LAB) $(LAB)
+# This file exists while the lab's cluster is healthy. A drill removes it, and creates it again when the drill has passed.
+PROTECTED = $(RESILIENCE_LAB)/protected-$(ENGINE)
 
 # Debian packages that a minimal installation of Debian 12 or 13 does not include. runc supports cgroup v1 and v2, crun only v2.
 PACKAGES := curl git iproute2 iptables mmdebstrap debian-archive-keyring netavark nftables openssh-client openssl podman \
@@ -48,10 +54,10 @@ $(VENV)/.complete: $(VENV)/.playbooks requirements-dev.txt
 	@touch $@
 
 lab-up: $(VENV)/.playbooks ## Create the lab: six hosts in containers, ready for the playbook site. Run it again to replace missing hosts
-	$(PLAYBOOK) -i localhost, fraiseql.resilience.lab_up $(LAB)
+	$(PLAYBOOK) -i localhost, fraiseql.resilience.lab_up $(OF_LAB)
 
 lab-down: $(VENV)/.playbooks ## Remove the lab and everything that it created, except its container image
-	$(PLAYBOOK) -i localhost, fraiseql.resilience.lab_down $(LAB)
+	$(PLAYBOOK) -i localhost, fraiseql.resilience.lab_down $(OF_LAB)
 
 clean: ## Remove build files and caches, but not the lab
 	rm -rf build .mypy_cache .pytest_cache .ruff_cache

@@ -13,12 +13,13 @@ BUSY ?=
 # ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
-# Measurements that need no lab.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption
+# ONLY=reported and ONLY=missing_parts take about an hour each. Each of their tests starts from a saved lab.
+# Measurements that need no lab of `make drill`.
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption lab_from_copy reported missing_parts switchover_obstacles
 
 .PHONY: bench
 
-bench: $(if $(filter-out $(HERE),$(or $(ONLY),all)),.lab/protected-$(ENGINE),setup) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
+bench: $(if $(filter-out $(HERE),$(or $(ONLY),all)),$(PROTECTED),setup) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
 	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
 	$(VENV)/bin/python scripts/benchmarks_page.py
 	$(VENV)/bin/python scripts/reference.py

@@ -50,6 +50,7 @@ import pages
 import paging
 import patroni
 import recorded
+import reported
 import results
 import rounds
 import runbooks
@@ -97,6 +98,10 @@ MEASUREMENTS = {
     "region_diverged": Measurement(ours=rounds.region_diverged, rounds=3),
     "bad_changes": Measurement(ours=bad_changes.survived, reference=bad_changes.total, rounds=1, here=True),
     "adoption": Measurement(ours=adoptions.recorded, reference=adoptions.total, rounds=1, here=True),
+    "lab_from_copy": Measurement(ours=reported.lab_from_copy, before=reported.save_lab, here=True),
+    "reported": Measurement(ours=reported.cases_handled, reference=reported.cases, rounds=1, here=True),
+    "missing_parts": Measurement(ours=reported.cells_right, reference=reported.cells, rounds=1, here=True),
+    "switchover_obstacles": Measurement(ours=reported.longest_outage, rounds=1, here=True),
     "configure": Measurement(ours=bad_changes.without_a_change, rounds=3),
     "passwords": Measurement(ours=rounds.passwords, rounds=3),
     "controls": Measurement(ours=rounds.controls, rounds=10),
