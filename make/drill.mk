@@ -20,11 +20,12 @@ OPTIONS ?=
 # repair, and OPTIONS="-e resilience_training_state=given_up" ends it without one.
 MODE ?=
 TRAINEE ?= $(USER)
-INVENTORY = .lab/inventory.yml
-ON_CLUSTER = -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_ha_engine=$(ENGINE) $(LAB)
+INVENTORY = $(RESILIENCE_LAB)/inventory.yml
+ON_CLUSTER = -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_ha_engine=$(ENGINE) $(OF_LAB) \
+  -e resilience_evidence_directory=$(RESILIENCE_EVIDENCE)
 ON_LAB = $(PLAYBOOK) -i $(INVENTORY) $(ON_CLUSTER)
 # Usage: $(SERIES) SCENARIO... -- $(PLAYBOOK) $(ON_CLUSTER). Without a scenario, it only prepares the lab.
-SERIES = $(VENV)/bin/python scripts/drill_series.py --engine $(ENGINE)
+SERIES = $(VENV)/bin/python scripts/drill_series.py --engine $(ENGINE) --lab $(RESILIENCE_LAB) --evidence $(RESILIENCE_EVIDENCE)
 
 .PHONY: drill site
 
@@ -33,11 +34,11 @@ site: lab-up ## Set up the lab's cluster with backups and monitoring
 
 ifdef CONTROLS
 # CONTROLS=1 runs the negative controls instead of a drill: each check must find the fault that was injected for it.
-drill: .lab/protected-$(ENGINE)
+drill: $(PROTECTED)
 	$(ON_LAB) fraiseql.resilience.controls
 else ifeq ($(MODE),training)
 # The playbook training chooses a random scenario, unless the command line sets SCENARIO.
-drill: .lab/protected-$(ENGINE)
+drill: $(PROTECTED)
 	@$(ON_LAB) fraiseql.resilience.training -e '{"resilience_trainee": "$(TRAINEE)"}' $(OPTIONS) \
 	  $(if $(findstring command line,$(origin SCENARIO)),-e resilience_scenario=$(SCENARIO))
 else ifneq ($(filter-out hand,$(MODE)),)
@@ -48,6 +49,5 @@ drill: $(VENV)/.playbooks ## Run three drills, and show one table of results. SC
 	@$(SERIES) --repeat $(REPEAT) $(SCENARIO) -- $(PLAYBOOK) $(ON_CLUSTER) -- $(if $(MODE),-e resilience_drill_way=$(MODE)) $(OPTIONS)
 endif
 
-# This file exists while the lab's cluster is healthy. A drill removes it, and creates it again when the drill has passed.
-.lab/protected-$(ENGINE): | $(VENV)/.playbooks
+$(PROTECTED): | $(VENV)/.playbooks
 	@$(SERIES) -- $(PLAYBOOK) $(ON_CLUSTER)

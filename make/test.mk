@@ -66,7 +66,16 @@ docs: setup ## Write docs/reference, docs/benchmarks.md and the READMEs' tables 
 
 lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates a lab, runs the playbook site and drills, and tests the cluster
 
-$(LAB_TESTS): lab-test-%: setup
+# README.md's command creates the Debian 13 lab. The environment keeps it apart from your own lab, and from the time of day.
+README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/default RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/default \
+  LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e @extensions/molecule/vars/timers.yml"
+
+lab-test-default: setup
+	$(README_LAB) $(MAKE) lab-down
+	$(README_LAB) $(MAKE) drill
+	$(IN_VENV) RESILIENCE_DRILLED="planned_switchover primary_host_lost data_loss" molecule test --no-command-borders
+
+$(filter-out lab-test-default,$(LAB_TESTS)): lab-test-%: setup
 	$(IN_VENV) molecule test --no-command-borders --scenario-name $*
 
 # Run only some of the tests. ONLY is an expression for pytest -k: make acceptance ONLY="drills or plans"

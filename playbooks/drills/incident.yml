@@ -25,7 +25,7 @@
           No second person can acknowledge alerts of {{ resilience_cluster }} on a phone, so this drill cannot run
         kind: input
         next_step: >-
-          create a lab with monitoring: run make lab-down, then make drill SCENARIO=incident LAB="-e lab_monitoring=true"
+          add monitoring to the lab: run make site LAB="-e lab_monitoring=true", then make drill SCENARIO=incident LAB="-e lab_monitoring=true"
       vars:
         phones: "{{ monitoring_receivers | default([]) | selectattr('kind', '==', 'ntfy') }}"
 

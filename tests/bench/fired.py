@@ -33,9 +33,8 @@ CALM_SECONDS = 1200
 
 
 def set_up(bench: t.Any) -> None:
-    """Create the lab again if it has no monitoring."""
+    """Add monitoring to a lab that has none."""
     if not bench.lab.runner.get_variables("observer").get("resilience_monitoring"):
-        bench.play("lab_down")
         bench.play("lab_up", "-e", "lab_monitoring=true")
         bench.play("site")
 

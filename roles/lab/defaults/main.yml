@@ -44,7 +44,7 @@ lab_s3_program: "{{ ansible_playbook_python | dirname }}/minio"
 lab_s3_client: "{{ ansible_playbook_python | dirname }}/mc"
 # ntfy (conda-forge's package ntfy) on this machine. With lab_monitoring, this push server receives the lab's alerts.
 lab_ntfy_program: "{{ ansible_playbook_python | dirname }}/ntfy"
-# Whether the lab has monitoring. It needs another image, so choose it when you create the lab.
+# Whether the lab has monitoring. It can be added to a lab, but not removed.
 lab_monitoring: false
 # Whether the lab has an application: FraiseQL's GraphQL server on repo-a and store-b. This machine needs PyPI to create it.
 lab_application: false

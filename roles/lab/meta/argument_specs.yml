@@ -108,7 +108,7 @@ argument_specs:
       lab_monitoring:
         description:
           - Whether the lab has monitoring.
-          - It needs another image, so choose it when you create the lab.
+          - It can be added to a lab, but not removed.
         type: bool
         default: false
       lab_jump_host:

@@ -33,7 +33,8 @@
 
 - name: preflight | Check that lab_directory belongs to this lab
   fraiseql.resilience.require:
-    that: lab_found == lab_identity
+    # Monitoring can be added to a lab.
+    that: "lab_found | combine({'monitoring': true} if lab_monitoring | bool else {}) == lab_identity"
     message: >-
       {{ lab_path }} belongs to a lab with other settings. Found: {{ lab_found }}. Given: {{ lab_identity }}
     next_step: set lab_directory to another directory, or remove the other lab with the command below
