@@ -18,6 +18,7 @@ and that an operator has copied to this host. Exit codes:
     255  strict only: the repositories have later WAL of that timeline, or cannot be read, or the file is damaged
 
 A standby repeats its request, and can also get missing WAL by streaming. So ``--lenient`` returns 1 instead of 255.
+It asks each repository by itself, so that one without an answer hides no file of another one, see :class:`Search`.
 A standby that starts does not get the history of a timeline that the primary does not have, see :func:`judge`.
 
 Replay waits for this program, on a standby at each segment. So it must start fast: Python does not load ``site``, and
@@ -30,6 +31,7 @@ import os
 import re
 import subprocess
 import sys
+import time
 import types
 
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
@@ -38,6 +40,14 @@ RECEIVED = "/var/lib/fraiseql-resilience/received-wal"
 STRICT_TIMEOUT = 120.0
 LENIENT_TIMEOUT = 10.0
 LENIENT_IO_TIMEOUT = 3
+CONFIGURATION = "/etc/pgbackrest.conf"
+#: Files ``silent-repository-<n>`` here name the repositories that gave a standby no answer. They count for a minute.
+MARKS = "/var/lib/fraiseql-resilience"
+MARK_SECONDS = 60.0
+#: Seconds after which a standby also asks the next repository. It also waits that long for a silent repository.
+HEAD_START = 1.0
+#: After the first answer, the other repositories have this many seconds, or three times as long as that answer took.
+GRACE = 2.0
 #: Timeout in seconds for the primary's answer to a standby that starts.
 PRIMARY_TIMEOUT = 5.0
 
@@ -52,7 +62,7 @@ class Request:
 
     def __init__(self, arguments: list[str]) -> None:
         options = dict((argument[2:] + "=").split("=", 2)[:2] for argument in arguments if argument.startswith("--"))
-        unknown = set(options) - {"lenient", "stanza", "received", "timeout", "pgbackrest", "descriptor"}
+        unknown = set(options) - {"lenient", "stanza", "received", "timeout", "pgbackrest", "descriptor", "marks"}
         files = [argument for argument in arguments if not argument.startswith("--")]
         if unknown or len(files) != 2:
             raise ValueError(f"usage: restore_wal.py [--lenient] [--stanza=NAME] %f %p (given: {arguments})")
@@ -62,13 +72,17 @@ class Request:
         self.received = options.get("received") or RECEIVED
         self.timeout = float(options.get("timeout") or (LENIENT_TIMEOUT if self.lenient else STRICT_TIMEOUT))
         self.program = options.get("pgbackrest") or "pgbackrest"
+        self.marks = options.get("marks") or MARKS
 
-    def pgbackrest(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+    def argv(self, *arguments: str) -> list[str]:
         argv = [self.program, f"--stanza={self.stanza}", "--log-level-console=off", "--log-level-stderr=warn"]
         if self.lenient:
             argv.append(f"--io-timeout={LENIENT_IO_TIMEOUT}")
+        return [*argv, *arguments]
+
+    def pgbackrest(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [*argv, *arguments],
+            self.argv(*arguments),
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
@@ -76,6 +90,123 @@ class Request:
             timeout=self.timeout,
             check=False,
         )
+
+
+class Question:
+    """A standby's request to one repository. The number 0 stands for all that pgBackRest knows."""
+
+    def __init__(self, request: Request, repository: int, path: str) -> None:
+        self.request, self.repository = request, repository
+        self.path = f"{path}.{repository}"
+        self.mark = os.path.join(request.marks, f"silent-repository-{repository}")
+        self.was_silent = os.path.exists(self.mark) and 0 <= time.time() - os.path.getmtime(self.mark) < MARK_SECONDS
+        self.process: subprocess.Popen[bytes] | None = None
+        self.began = 0.0
+
+    @property
+    def code(self) -> int | None:
+        return self.process.poll() if self.process else None
+
+    def ask(self, name: str) -> None:
+        remove(self.path)
+        only = [f"--repo={self.repository}"] if self.repository else []
+        self.began = time.monotonic()
+        argv = self.request.argv(*only, "archive-get", name, self.path)
+        self.process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
+
+    def is_awaited(self, seconds: float) -> bool:
+        """Whether the answer may still come. A repository that has begun to send the file gets the whole timeout."""
+        if self.process is None or self.code is not None:
+            return False
+        return time.monotonic() - self.began < (self.request.timeout if os.path.exists(self.path) else seconds)
+
+    def end(self, *, overtaken: bool) -> None:
+        """End the request, and note whether the repository answers. ``overtaken``: another one had the file."""
+        if self.process is None:
+            return
+        code = self.code
+        self.process.kill()
+        self.process.wait()
+        remove(self.path)
+        try:
+            if code in (GOT, END):
+                remove(self.mark)
+            elif not self.was_silent and (not overtaken or time.monotonic() - self.began > HEAD_START):
+                say(f"repository {self.repository or 1} gives no answer, so this standby does not wait for it")
+                with open(self.mark, "w", encoding="utf-8") as file:
+                    file.write("\n")
+        except OSError:
+            pass  # A full disk must not stop a promotion. Without the mark, it only takes longer.
+
+
+class Search:
+    """Gets a file for a standby from the first repository that has it.
+
+    A single archive-get reads all repositories before it answers. If one of them hung, PostgreSQL would see no timeline
+    history at all, and its promotion would take a number that is in use.
+
+    A promotion waits for about five requests. Each repository gets all WAL, so once one of them has answered, the
+    others have little time. A repository that was silent a moment ago has even less.
+    """
+
+    def __init__(self, request: Request, name: str, path: str) -> None:
+        self.request, self.name, self.path = request, name, path
+        questions = [Question(request, repository, path) for repository in repositories()]
+        self.questions = sorted(questions, key=lambda one: one.was_silent)
+        #: Seconds that the first repository took to say that it lacks the file.
+        self.answered: float | None = None
+        # A server that starts may need this file to become consistent, and no promotion waits for it.
+        self.patient = server_starts()
+
+    def run(self) -> int:
+        """Returns GOT, END, or STOP if no repository has answered."""
+        found = None
+        try:
+            while (found := self.finder()) is None and self.goes_on():
+                time.sleep(0.005)
+            if found is not None:
+                os.replace(found.path, self.path)
+                return GOT
+            return END if any(one.code == END for one in self.questions) else STOP
+        finally:
+            for one in self.questions:
+                one.end(overtaken=found is not None)
+
+    def finder(self) -> Question | None:
+        return next((one for one in self.questions if one.code == GOT), None)
+
+    def goes_on(self) -> bool:
+        """Ask the next repository if it is due. Returns whether an answer is awaited."""
+        if self.answered is None:
+            self.answered = next((time.monotonic() - one.began for one in self.questions if one.code == END), None)
+        unasked = [one for one in self.questions if one.process is None]
+        # Only one repository should send a segment. A history is small.
+        if unasked and (HISTORY.match(self.name) or not any(one.is_awaited(HEAD_START) for one in self.questions)):
+            unasked[0].ask(self.name)
+        awaited = any(one.is_awaited(self.patience(one)) for one in self.questions)
+        return bool(unasked) or awaited or self.finder() is not None
+
+    def patience(self, question: Question) -> float:
+        if question.was_silent:
+            return HEAD_START if self.answered is None else min(HEAD_START, 2 * self.answered)
+        if self.answered is None or self.patient:
+            return self.request.timeout
+        return min(self.request.timeout, max(GRACE, 3 * self.answered))
+
+
+def repositories() -> list[int]:
+    """The numbers of the repositories in pgBackRest's configuration."""
+    try:
+        with open(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION), encoding="utf-8") as file:
+            numbers = re.findall(r"^repo(\d+)-(?:host|path|type)\s*=", file.read(), re.MULTILINE)
+    except OSError:
+        numbers = []
+    return sorted(set(map(int, numbers))) or [0]
+
+
+def remove(path: str) -> None:
+    if os.path.exists(path):
+        os.unlink(path)
 
 
 def stanza_of(descriptor: str) -> str:
@@ -88,7 +219,7 @@ def stanza_of(descriptor: str) -> str:
 def main(arguments: list[str]) -> int:
     try:
         request = Request(arguments)
-        answer, reason = fetch(request)
+        answer, reason = fetch_for_standby(request) if request.lenient else fetch(request)
         if answer == GOT and request.lenient and HISTORY.match(request.name) and server_starts():
             answer = judge(request)
     except subprocess.TimeoutExpired as error:
@@ -103,26 +234,29 @@ def main(arguments: list[str]) -> int:
 
 def fetch(request: Request) -> tuple[int, str]:
     """Get the file from the repositories, else from received WAL. Returns the exit code and the reason."""
-    try:
-        done = request.pgbackrest("archive-get", request.name, request.path)
-        code, complaint = done.returncode, (done.stderr or done.stdout).strip()
-    except subprocess.TimeoutExpired:
-        if request.lenient and take_received(request):
-            return GOT, "received"
-        raise
+    done = request.pgbackrest("archive-get", request.name, request.path)
+    code, complaint = done.returncode, (done.stderr or done.stdout).strip()
     if code == 0:
         return GOT, "archive"
-    if (code == 1 or request.lenient) and take_received(request):
+    if code == 1 and take_received(request):
         return GOT, "received"
     if code != 1:
         return STOP, f"pgbackrest archive-get of {request.name} ended with exit code {code}: {complaint[-1000:]}"
-    if request.lenient:
-        return END, "not there"
     hole = what_is_later(request)
     # PostgreSQL reads ahead, so the file may have been archived since the first try.
     if hole and request.pgbackrest("archive-get", request.name, request.path).returncode == 0:
         return GOT, "archive"
     return (STOP, hole) if hole else (END, "end of the archive")
+
+
+def fetch_for_standby(request: Request) -> tuple[int, str]:
+    """As :func:`fetch`, but a missing segment is no gap: a standby can still get it by streaming."""
+    if request.name == "00000001.history":
+        return END, "timeline 1 has no history"
+    answer = Search(request, request.name, request.path).run()
+    if answer != GOT and take_received(request):
+        return GOT, "received"
+    return answer, f"no repository answers, so it is unknown whether the archive has {request.name}"
 
 
 def take_received(request: Request) -> bool:
@@ -146,8 +280,8 @@ def judge(request: Request) -> int:
     Only a server that starts is judged. A running standby may be promoted at any moment. So it must not wait for
     another host, and must see each timeline number that is in use.
 
-    A member that is itself on an abandoned timeline keeps its history. Otherwise, the playbook rejoin could not find
-    the rows that only this member has.
+    A member that is itself on the newer timeline keeps its history, and never goes back: the server that answers as
+    primary may be one that was replaced.
     """
     requested = int(request.name[:8], 16)
     try:
@@ -162,8 +296,7 @@ def judge(request: Request) -> int:
     say(f"this standby does not follow timeline {requested}, because the primary is on timeline {current}")
     # PostgreSQL also looks in pg_wal, where it keeps each history that it once got from the archive.
     for path in (request.path, os.path.join(os.path.dirname(request.path), request.name)):
-        if os.path.exists(path):
-            os.unlink(path)
+        remove(path)
     return END
 
 
@@ -177,7 +310,7 @@ def leads_to(current: int, requested: int, request: Request) -> bool:
     # PostgreSQL looks for one number after the other, so it needs abandoned timelines, too. But just after a promotion,
     # the archive does not have the primary's timeline yet, and the abandoned one would be the newest.
     path = f"{request.path}.newest"
-    if request.pgbackrest("archive-get", f"{current:08X}.history", path).returncode != 0:
+    if Search(request, f"{current:08X}.history", path).run() != GOT:
         return False
     os.unlink(path)
     return True
@@ -201,10 +334,15 @@ def server_command() -> list[str]:
 
 
 def own_timeline() -> int:
-    """The newest timeline in the server's own data."""
+    """The newest timeline in the server's own data. The control file may lack a timeline whose WAL it has received."""
     folder = os.path.dirname(server_command()[0])
     control = output_of([os.path.join(folder, "pg_controldata"), "--pgdata=."])
-    return max(map(int, re.findall(r"(?:TimeLineID|timeline): +(\d+)", control)))
+    timelines = [int(number) for number in re.findall(r"(?:TimeLineID|timeline): +(\d+)", control)]
+    # After pg_rewind, pg_wal may still have a segment of the abandoned timeline. It is not the last written one.
+    if not os.path.exists("backup_label"):
+        written = [(one.stat().st_mtime_ns, one.name) for one in os.scandir("pg_wal") if SEGMENT.match(one.name)]
+        timelines += [int(name[:8], 16) for _time, name in sorted(written)[-1:]]
+    return max(timelines)
 
 
 def ask_primary(command: str) -> str:

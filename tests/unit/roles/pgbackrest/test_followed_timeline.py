@@ -18,6 +18,7 @@ from tests.unit.server_copies import PATIENT, PORT, Server, as_owner, first_serv
 pytestmark = pytest.mark.skipif(not PROGRAMS, reason="PostgreSQL is not installed")
 #: Like pgBackRest's archive-get, from a folder.
 GET = """#!/bin/sh
+case "$*" in *--repo=1*) ;; *) test ! -e "{archive}/hangs" || exec sleep 60 ;; esac
 while [ "$1" != archive-get ]; do shift; done
 exec cp "{archive}/$2" "$3"
 """
@@ -33,7 +34,9 @@ class Members:
         program = self.top / "pgbackrest"
         program.write_text(GET.format(archive=self.archive), encoding="utf-8")
         program.chmod(0o755)
-        guard = f"/usr/bin/python3 -IS {TOP}/roles/pgbackrest/files/restore_wal.py --lenient --stanza=lab"
+        (self.top / "pgbackrest.conf").write_text("repo1-host=a\nrepo2-type=s3\n", encoding="utf-8")
+        guard = f"PGBACKREST_CONFIG={self.top}/pgbackrest.conf /usr/bin/python3 -IS"
+        guard += f" {TOP}/roles/pgbackrest/files/restore_wal.py --lenient --stanza=lab --marks=."
         hosts = ",".join(f"{self.top}/{name}" for name in "abc")
         settings = f"""
 archive_mode = on
@@ -133,3 +136,29 @@ def test_the_member_that_was_promoted_by_mistake_follows_after_a_rewind(members:
     source = f"host={members.a.folder} port={PORT} user=postgres dbname=postgres"
     as_owner(members.b.bin / "pg_rewind", f"--target-pgdata={members.b.folder}/data", f"--source-server={source}")
     members.follow(members.b, timeline=1)
+
+
+@pytest.mark.reported("ha-16")
+def test_a_promotion_skips_a_used_timeline_while_one_repository_hangs(members: Members) -> None:
+    members.promote_by_mistake()
+    (members.archive / "hangs").touch()
+    members.a.stop()
+    members.c.control("promote")
+    assert members.c.sql("SELECT pg_walfile_name(pg_current_wal_lsn())").startswith("00000003")
+    assert (members.c.folder / "log").read_text().count("repository 2 gives no answer") == 1
+
+
+@pytest.mark.reported("ha-1")
+def test_a_standby_does_not_go_back_to_a_replaced_primary(members: Members) -> None:
+    members.a.stop("immediate")
+    members.b.control("promote")
+    members.await_stream(members.c, timeline=2)
+    members.b.write("after the failover")
+    rows = "SELECT count(*) FROM written WHERE text = 'after the failover'"
+    until(lambda: members.c.sql(rows) == "1" and (members.archive / "00000002.history").exists())
+    for server in (members.c, members.b):
+        server.stop("immediate")
+    members.a.start()
+    members.c.start()
+    until(lambda: "of the primary is behind recovery timeline 2" in (members.c.folder / "log").read_text())
+    assert members.c.sql(rows) == "1"

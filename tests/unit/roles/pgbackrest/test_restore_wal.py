@@ -27,6 +27,7 @@ options = dict(a[2:].split("=", 1) for a in sys.argv[1:] if a.startswith("--") a
 verb, *rest = [a for a in sys.argv[1:] if not a.startswith("--")]
 with open(top / "calls", "a") as calls:
     calls.write(verb + "\\n")
+time.sleep(said.get("repo" + options.get("repo", ""), 0))
 if verb in said:
     time.sleep(said[verb].get("sleep", 0))
     print(said[verb].get("stderr", ""), file=sys.stderr)
@@ -34,7 +35,7 @@ if verb in said:
         print(said[verb]["stdout"])
     sys.exit(said[verb].get("rc", 0))
 if verb == "archive-get":
-    for repo in ("1", "2"):
+    for repo in options.get("repo", "12"):
         for found in (top / repo).rglob(rest[0] + "*"):
             if found.name == rest[0] or found.name.startswith(rest[0] + "-"):
                 shutil.copyfile(found, rest[1])
@@ -78,6 +79,7 @@ class Host:
         self.top = top
         self.received = top / "received"
         self.received.mkdir()
+        (top / "pg_wal").mkdir()
         self.target = top / "RECOVERYXLOG"
         self.program = top / "pgbackrest"
         self.program.write_text(FAKE.format(python=sys.executable, top=str(top)), encoding="utf-8")
@@ -96,11 +98,12 @@ class Host:
         (folder / name).write_text("archived", encoding="utf-8")
 
     def ask(self, name: str = SEGMENT, *options: str, timeout: float = 20) -> tuple[int, str]:
-        places = [f"--received={self.received}", f"--pgbackrest={self.program}"]
+        places = [f"--received={self.received}", f"--pgbackrest={self.program}", f"--marks={self.top}"]
+        env = {"PATH": os.environ["PATH"], "PGBACKREST_CONFIG": str(self.top / "pgbackrest.conf")}
         done = subprocess.run(
             [sys.executable, str(PROGRAM), "--stanza=lab", *places, f"--timeout={timeout}", *options, name,
              str(self.target)],
-            capture_output=True, text=True, timeout=30, check=False, env={"PATH": os.environ["PATH"]}, cwd=self.top,
+            capture_output=True, text=True, timeout=30, check=False, env=env, cwd=self.top,
         )  # fmt: skip
         return done.returncode, done.stderr
 
@@ -192,7 +195,29 @@ def test_a_damaged_segment_stops_the_recovery(host: Host) -> None:
 def test_a_repository_that_hangs_stops_a_restore_but_only_delays_a_standby(host: Host) -> None:
     host.answer({"archive-get": {"sleep": 20}})
     assert host.ask(timeout=0.5)[0] == STOP
-    assert host.ask(SEGMENT, "--lenient", timeout=0.5)[0] == END
+    code, words = host.ask(SEGMENT, "--lenient", timeout=0.5)
+    assert code == END and "it is unknown whether the archive has" in words
+
+
+@pytest.mark.parametrize("name", [SEGMENT, "00000002.history"])
+@pytest.mark.parametrize("hanging", [1, 2])
+def test_a_hanging_repository_hides_no_file_of_the_other_one(host: Host, name: str, hanging: int) -> None:
+    (host.top / "pgbackrest.conf").write_text("repo1-host=a\nrepo2-type=s3\n", encoding="utf-8")
+    host.archive(name, 3 - hanging)
+    host.answer({f"repo{hanging}": 60, "repo": 60})
+    assert host.ask(name, "--lenient")[0] == GOT and host.got() == "archived"
+    assert not list(host.top.glob("RECOVERYXLOG.*"))
+
+
+def test_a_silent_repository_is_asked_again_and_counts_once_it_answers(host: Host) -> None:
+    (host.top / "pgbackrest.conf").write_text("repo1-host=a\nrepo2-type=s3\n", encoding="utf-8")
+    host.archive("00000002.history", 2)
+    host.answer({"repo2": 60})
+    code, words = host.ask("00000002.history", "--lenient")
+    assert code == END and "repository 2 gives no answer" in words
+    host.answer({"repo1": 2})
+    assert host.ask("00000002.history", "--lenient")[0] == GOT
+    assert not (host.top / "silent-repository-2").exists()
 
 
 def test_an_unknown_end_of_the_archive_stops_the_recovery(host: Host) -> None:
