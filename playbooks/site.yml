@@ -23,6 +23,12 @@
   roles:
     - fraiseql.resilience.cluster
   tasks:
+    - name: Check that the cluster has the hosts that each role needs
+      fraiseql.resilience.require:
+        that: __resilience_placed | fraiseql.resilience.layout_problem | length == 0
+        message: "{{ __resilience_placed | fraiseql.resilience.layout_problem }}"
+        kind: input
+
     - name: Check that the host belongs to no other cluster
       ansible.builtin.include_role:
         name: fraiseql.resilience.cluster

@@ -12,12 +12,14 @@ short_description: Name the cause and the next command if a playbook could not d
 description:
   - Fails a run in which C(--limit), C(--tags) or the inventory left no task. Ansible would report success.
   - If a run ends because Ansible cannot reach a host, names this host and the next command.
+  - Ends a failed run with "Nothing was changed." if no task on any host has changed anything. Evidence does not count.
   - Ignores variables C(resilience_*) of the command line that are empty or null. AWX passes such a variable for each
     question of a survey without an answer.
 author:
   - FraiseQL contributors (@fraiseql)
 """
 
+import os
 import typing as t
 
 from ansible.plugins.callback import CallbackBase
@@ -28,7 +30,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes
 
 
 class CallbackModule(CallbackBase):
@@ -53,19 +55,30 @@ class CallbackModule(CallbackBase):
         # With --tags, tasks with the tag always only prepare the work of others.
         self._worked = self._worked or "always" not in task.tags or "--tags" not in advice.command_line()["own"]
 
+    def v2_runner_on_ok(self, result: t.Any) -> None:
+        _judge(result, failed=False)
+
+    def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:  # noqa: ARG002
+        _judge(result, failed=True)
+
+    def v2_runner_retry(self, result: t.Any) -> None:
+        _judge(result, failed=False)
+
     def v2_runner_on_unreachable(self, result: t.Any) -> None:
+        _judge(result, failed=True)
         # Each item of a loop may be on another host.
         if "results" not in result._result and not result._task.ignore_unreachable:
             self._silent.add(str(result._task.delegate_to or result._host.get_name()))
 
     def v2_runner_item_on_failed(self, result: t.Any) -> None:
+        _judge(result, failed=True)
         if result._result.get("unreachable"):
             self.v2_runner_on_unreachable(result)
 
     def v2_playbook_on_stats(self, stats: t.Any) -> None:
         if stats.failures:  # the failed task has said why
-            return
-        if self._silent:
+            self._say_if_unchanged()
+        elif self._silent:
             self._say(unreachable(sorted(self._silent)))
         elif not self._worked:
             self._say(nothing_done())
@@ -74,6 +87,22 @@ class CallbackModule(CallbackBase):
 
     def _say(self, error: ResilienceError) -> None:
         self._display.error(advice.failure(error, {})["msg"], wrap_text=False)
+        self._say_if_unchanged()
+
+    def _say_if_unchanged(self) -> None:
+        # A step of a runbook does not know what the earlier steps changed.
+        if not changes.noted() and advice.HANDED_OVER not in os.environ:
+            self._display.display("Nothing was changed.")
+
+
+def _judge(result: t.Any, *, failed: bool) -> None:
+    # In a loop, each item has reported its own failure.
+    failed = failed and not (result.task.loop and "results" in result.result)
+    judged = bool(result.task.changed_when)
+    if not result.task_fields.get("check_mode", result.task.check_mode) and changes.may_have_changed(
+        result.task.action, result.result, failed=failed, judged=judged
+    ):
+        changes.note()
 
 
 def unreachable(hosts: list[str]) -> ResilienceError:
@@ -83,7 +112,6 @@ def unreachable(hosts: list[str]) -> ResilienceError:
         next_step=f"switch {names} on or repair the connection, then run this command again. If a host is lost for "
         "good, remove it from the inventory first",
         next_variables={},
-        changed=True,
     )
 
 

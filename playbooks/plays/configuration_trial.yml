@@ -70,7 +70,7 @@
     - name: Check that the plan has no error
       fraiseql.resilience.require:
         that: configure_refused is not defined
-        message: "{{ configure_refused | default('') | regex_replace(' Nothing was changed[.]$', '') }}"
+        message: "{{ configure_refused | default('') }}"
       when: ansible_check_mode
 
 # Members that must restart first are in the first group.

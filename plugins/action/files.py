@@ -19,7 +19,7 @@ from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
@@ -143,7 +143,7 @@ class ActionModule(ActionBase):
         try:
             wanted = [self._wanted(entry, task_vars or {}) for entry in given["files"]]
         except AnsibleError as error:
-            return {"failed": True, "changed": False, "msg": f"{error}. Nothing was changed."}
+            return {"failed": True, **InputError(str(error)).as_result()}
         try:
             told = ask(self, look(wanted)).stdout
         except ResilienceError as error:

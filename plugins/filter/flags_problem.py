@@ -108,7 +108,7 @@ def _unresolved(document: dict[str, t.Any]) -> str:
         from openfeature.exception import OpenFeatureError, ParseError
     except ImportError as error:
         raise AnsibleFilterError(
-            f"Feature flags cannot be checked: {error}. Next: pip install openfeature-flagd-core. Nothing was changed."
+            f"Feature flags cannot be checked: {error}. Next: pip install openfeature-flagd-core."
         ) from error
     # flagd writes warnings about rules that need attributes of a user, because there is no user here.
     logging.getLogger("openfeature.contrib").addHandler(logging.NullHandler())

@@ -47,8 +47,7 @@ def health_problem(configuration: t.Any) -> str:
     try:
         parse(json.loads(json.dumps(configuration)))
     except InputError as error:
-        # The task that shows this text says itself that nothing was changed.
-        return str(error.as_result()["msg"]).removesuffix(" Nothing was changed.")
+        return str(error.as_result()["msg"])
     return ""
 
 

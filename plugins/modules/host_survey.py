@@ -209,7 +209,7 @@ class Obstacles(RefusedError):
         self.findings = [dataclasses.asdict(one) for one in found]
 
     def as_result(self) -> dict[str, t.Any]:
-        return {**super().as_result(), "findings": self.findings}
+        return {**super().as_result(), "error": RefusedError.__name__, "findings": self.findings}
 
 
 def survey(given: dict[str, t.Any], *, check_mode: bool) -> dict[str, t.Any]:

@@ -58,7 +58,7 @@ options:
     description: Host for O(next_shell). By default the host of the task.
     type: str
   changed:
-    description: Whether the operation has already changed something.
+    description: Whether the run counts as changed, even if no task has reported a change.
     type: bool
     default: false
 """

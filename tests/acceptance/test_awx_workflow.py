@@ -170,7 +170,7 @@ def refused(workflow: Workflow, plan: Job, approver: str, **inventory: str) -> s
     before = lab.standings()
     job = workflow.act(plan, approver, **inventory)
     assert (job.status, job.changed, job.evidence) == ("failed", {}, []), job.output
-    assert "Nothing was changed" in job.errors
+    assert "Nothing was changed" in job.output
     assert lab.untouched(before), (before, lab.standings())
     assert lab.at_work() == []
     return job.errors

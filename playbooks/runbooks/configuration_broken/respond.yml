@@ -45,8 +45,7 @@
           values: {% for one in elsewhere %}{{ one.file }}, line {{ one.line }}: {{ one.error }}{{ '; ' if not loop.last }}{% endfor %}
         next_step: >-
           correct or remove these lines, then run this command again. If replication.conf is wrong, run the playbook site, which writes
-          this file again. Nothing was changed on {{ inventory_hostname }}
-        changed: true
+          this file again
 
     - name: Show the plan to repair the member's configuration
       ansible.builtin.debug:

@@ -69,7 +69,7 @@
         port: "{{ store.port | int }}"
         timeout: "{{ wait_seconds | int }}"
         msg: >-
-          {{ store.host }} did not answer within {{ wait_seconds }} s. WAL waits on {{ cluster.primary }}, nothing was changed. Next: call
+          {{ store.host }} did not answer within {{ wait_seconds }} s. WAL waits on {{ cluster.primary }}. Next: call
           the operator of the object store again, watch the disk space, and run this command again
       delegate_to: "{{ cluster.primary }}"
 

@@ -4,14 +4,15 @@
 """Every error that this collection raises on purpose.
 
     ResilienceError
-    ├── InputError          the user's input is wrong; nothing was changed
-    ├── RefusedError        a safety check failed; nothing was changed
+    ├── InputError          the user's input is wrong
+    ├── RefusedError        a safety check failed
     ├── UnknownError        a required fact could not be determined in time
     └── CommandError        a program failed
         ├── CommandFailed       ... with an unexpected exit code, or at its start
         └── CommandTimedOut     ... because it did not end before its deadline; it was killed
 
 A module's ``main`` catches ``ResilienceError`` once and answers ``fail_json(**error.as_result())``.
+An error knows only what its own task changed. plugin_utils/changes.py decides whether the run changed anything.
 
 The next step is data: a playbook with its variables, or a shell command on a host. Only the control node knows its own
 command line, so plugin_utils/advice.py builds ``next_command`` there. The user can copy that command as it is.
@@ -28,7 +29,7 @@ ADVICE: t.Final = ("next_playbook", "next_variables", "next_shell", "next_host")
 
 
 class ResilienceError(Exception):
-    """A failure with the value that was given, the possible values, the next step, and whether anything was changed.
+    """A failure with the given value, the possible values, the next step, and whether its task changed anything.
 
     :param next_step: the next step in words. The default is made from the parameters below.
     :param next_playbook: the playbook that repairs the problem, such as ``rejoin``. The control node adds the cluster
@@ -84,8 +85,6 @@ class ResilienceError(Exception):
             parts.append(f"Possible: {self.possible}.")
         if self.next_step is not None:
             parts.append(f"Next: {self.next_step.rstrip('.')}.")
-        if not self.changed:
-            parts.append("Nothing was changed.")
         return " ".join(parts)
 
     def _advised(self) -> str | None:

@@ -283,8 +283,7 @@ def checks(of: Training, by_itself: bool | None) -> list[Check]:
     """Return the checks that decide the verdict."""
     if of.state == GIVEN_UP:
         return [Check("recovered", Verdict.FAILED, f"the trainee gave up after {_seconds(of.seconds)}")]
-    # The errors of the verification end with a sentence about its own changes.
-    said = [one.removesuffix(" Nothing was changed.").rstrip(".") for one in of.said]
+    said = [one.rstrip(".") for one in of.said]
     told = "; ".join(said) or f"the verification of {of.scenario} ended with {of.outcome}"
     found = [Check("recovered", VERDICT_OF[of.outcome], told)]
     if by_itself is None:

@@ -21,7 +21,7 @@ from ansible import constants, context
 from ansible.parsing.splitter import parse_kv
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes
 
 #: Options for connections, which the other run gets from this command line.
 OPTIONS: t.Final = {
@@ -65,6 +65,9 @@ class Outer:
 
         :param folder: a private folder for this call alone.
         """
+        if not check:
+            # This run does not see the tasks of the other one.
+            changes.note()
         argv = [*_program(), *(f"--inventory={source}" for source in self._inventory), *_options()]
         argv += [f"--extra-vars={given}" for given in _extra_variables(folder)]
         argv.append(f"--extra-vars=@{_written(folder, 'variables.json', json.dumps(variables).encode('utf-8'))}")

@@ -238,6 +238,28 @@ __resilience_ports:
     {%- endif -%}
     {%- endif -%}
     {{ found }}
+# The input of the filter layout_problem.
+__resilience_placed:
+  host: "{{ inventory_hostname }}"
+  cluster: "{{ resilience_cluster }}"
+  groups:
+    members: "{{ resilience_members_group }}"
+    repositories: "{{ resilience_repositories_group }}"
+    gateways: "{{ resilience_gateways_group }}"
+    observers: "{{ resilience_observers_group }}"
+    etcd: "{{ resilience_etcd_group }}"
+  hosts:
+    members: "{{ __resilience_members }}"
+    repositories: "{{ groups[resilience_repositories_group] | default([]) | select('in', groups[resilience_cluster]) }}"
+    gateways: "{{ groups[resilience_gateways_group] | default([]) | select('in', groups[resilience_cluster]) }}"
+    observers: "{{ groups[resilience_observers_group] | default([]) | select('in', groups[resilience_cluster]) }}"
+    etcd: "{{ groups[resilience_etcd_group] | default([]) | select('in', groups[resilience_cluster]) }}"
+  regions: "{{ __resilience_members | map('extract', hostvars) | map(attribute='resilience_region', default='') | map('string') }}"
+  engine: "{{ resilience_ha_engine }}"
+  monitoring: "{{ resilience_monitoring | bool }}"
+  bootstrap_member: "{{ postgresql_bootstrap_member | default('', true) }}"
+  patroni_region: "{{ patroni_region | default('', true) | string }}"
+  own_patroni: "{{ resilience_patroni_config | length > 0 }}"
 # A change of these values needs more than new files, such as packages or PostgreSQL roles. So a host cannot undo it.
 __resilience_layout:
   hosts: "{{ groups[resilience_cluster] | difference(__resilience_members) | sort }}"

@@ -1,14 +1,8 @@
 ---
-- name: preflight | Check that etcd has an odd number of at least three hosts
+- name: preflight | Check that the cluster has the hosts that etcd needs
   fraiseql.resilience.require:
-    that:
-      - __etcd_members | length >= 3
-      - __etcd_members | length is odd
-      - inventory_hostname in __etcd_members
-    message: >-
-      etcd needs an odd number of hosts, at least three, in the group {{ resilience_etcd_group }}. Given:
-      {{ __etcd_members | join(', ') | default('none', true) }}. Possible: three or five hosts of {{ resilience_cluster }}, in three places,
-      so that a majority remains if one place is lost
+    that: __resilience_placed | fraiseql.resilience.layout_problem('etcd') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('etcd') }}"
     kind: input
 
 - name: preflight | Check that etcd's election timeout is at least 5 heartbeats

@@ -1,11 +1,9 @@
 ---
-- name: preflight | Check that the cluster has members
+- name: preflight | Check that the cluster has the hosts that the gateway needs
   fraiseql.resilience.require:
-    that: __gateway_members | length > 0
-    message: >-
-      The cluster has no members: no host is in both groups '{{ resilience_cluster }}' and '{{ resilience_members_group }}'
+    that: __resilience_placed | fraiseql.resilience.layout_problem('gateway') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('gateway') }}"
     kind: input
-    next_step: add the members to both groups in the inventory, or correct resilience_cluster
 
 - name: preflight | Check that the gateway detects a lost primary soon enough
   fraiseql.resilience.require:

@@ -12,7 +12,7 @@ place=/var/lib/lab-fault
 kept=$place/$name
 
 if [ ! -e /etc/lab-host/ssh_host_ed25519_key ]; then
-  echo "$(hostname) does not belong to a lab, and faults are injected only in labs. Next: run the playbook lab_up, and use its inventory. Nothing was changed." >&2
+  echo "$(hostname) does not belong to a lab, and faults are injected only in labs. Next: run the playbook lab_up, and use its inventory." >&2
   exit 3
 fi
 

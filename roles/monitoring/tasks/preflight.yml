@@ -102,18 +102,11 @@
       {{ found }}
   when: __monitoring_is_observer | bool
 
-- name: preflight | Check that the observers are not members of the cluster
+- name: preflight | Check that the cluster has the hosts that monitoring needs
   fraiseql.resilience.require:
-    that:
-      - __monitoring_observers | length > 0
-      - __monitoring_gateways | length > 0
-      - __monitoring_observers | intersect(__resilience_members) | length == 0
-    message: >-
-      Monitoring needs an observer that is not a member, and a gateway. Given: observers
-      {{ __monitoring_observers | join(', ') or 'none' }}; gateways {{ __monitoring_gateways | join(', ') or 'none' }}; members
-      {{ __resilience_members | join(', ') }}
+    that: __resilience_placed | fraiseql.resilience.layout_problem('monitoring') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('monitoring') }}"
     kind: input
-    next_step: add the missing hosts to the inventory, and remove members from the group of observers
 
 - name: preflight | Check that people and hosts have different certificate authorities
   fraiseql.resilience.require:

@@ -1,13 +1,6 @@
 ---
-- name: preflight | Check that the cluster has members and a gateway
+- name: preflight | Check that the cluster has the hosts that an observer needs
   fraiseql.resilience.require:
-    that:
-      - __observer_members | length > 0
-      - __observer_gateway | length > 0
-    message: >-
-      An observer needs a cluster with members and a gateway. Given: cluster '{{ resilience_cluster }}' with
-      {{ __observer_members | length }} members and {{ 'a' if __observer_gateway | length > 0 else 'no' }} gateway
+    that: __resilience_placed | fraiseql.resilience.layout_problem('observer') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('observer') }}"
     kind: input
-    next_step: >-
-      add the hosts of the cluster to the groups '{{ resilience_members_group | default('members') }}' and
-      '{{ resilience_gateways_group | default('gateways') }}'

@@ -1,18 +1,9 @@
 ---
-- name: preflight | Check that the cluster has members and one repository host
+- name: preflight | Check that the cluster has the hosts that pgBackRest needs
   fraiseql.resilience.require:
-    that:
-      - __pgbackrest_members | length > 0
-      - __pgbackrest_repositories | length == 1
-      - inventory_hostname in __pgbackrest_members + __pgbackrest_repositories
-      - __pgbackrest_members | intersect(__pgbackrest_repositories) | length == 0
-    message: >-
-      A cluster needs members and exactly one repository host, which must not be a member: the loss of a member would destroy the backups.
-      Given: cluster '{{ resilience_cluster }}' with the members {{ __pgbackrest_members }} and the repository hosts
-      {{ __pgbackrest_repositories }}; this host is {{ inventory_hostname }}
+    that: __resilience_placed | fraiseql.resilience.layout_problem('pgbackrest') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('pgbackrest') }}"
     kind: input
-    next_step: >-
-      put exactly one host of the cluster that is not a member into the group '{{ resilience_repositories_group }}' of the inventory
 
 - name: preflight | Check that resilience_cipher_passphrase is strong
   fraiseql.resilience.require:

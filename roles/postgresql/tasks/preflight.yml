@@ -19,14 +19,10 @@
     kind: input
     next_step: store the three passwords in a vault, and set the variables
 
-- name: preflight | Check that this host and the bootstrap member are members
+- name: preflight | Check that the cluster has the hosts that PostgreSQL needs
   fraiseql.resilience.require:
-    that:
-      - inventory_hostname in __postgresql_members
-      - __postgresql_bootstrap_member in __postgresql_members
-    message: >-
-      This host ({{ inventory_hostname }}) and postgresql_bootstrap_member ({{ __postgresql_bootstrap_member }}) must both be members of
-      {{ resilience_cluster }}. Possible: {{ __postgresql_members | join(', ') }}
+    that: __resilience_placed | fraiseql.resilience.layout_problem('postgresql') | length == 0
+    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('postgresql') }}"
     kind: input
 
 - name: preflight | Check that postgresql_settings changes no recovery settings

@@ -26,5 +26,5 @@ def test_a_refused_backup_prints_the_command_to_run_later(tmp_path: Path) -> Non
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
     (tmp_path / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}", encoding="utf-8")
     said = played(tmp_path, "play.yml").stdout
-    assert "a backup is running already. Next: wait until it has ended. Nothing was changed." in said
+    assert "a backup is running already. Next: wait until it has ended." in said
     assert "next_command" in said

@@ -52,7 +52,7 @@ def test_a_new_file_is_refused_only_where_the_site_forbids_it(tmp_path: Path) ->
     (tmp_path / "new flags.json").touch()
     told = "has changes that are not committed: new flags.json"
     ended = played(tmp_path, "play.yml", *REQUIRED)
-    assert ended.returncode != 0 and told in ended.stdout and "Nothing was changed." in ended.stdout
+    assert ended.returncode != 0 and told in ended.stdout
     assert played(tmp_path, "play.yml", "--check", *REQUIRED).returncode == 0
     assert played(tmp_path, "play.yml").returncode == 0
     assert any(told in page.read_text() for page in tmp_path.glob("evidence/*/report.html"))

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import sys
 import typing as t
 from pathlib import Path
@@ -68,3 +69,47 @@ def test_a_run_that_ends_at_a_host_that_is_off_names_it(tmp_path: Path, task: di
     code, error = run(tmp_path, "fraiseql.resilience.runbook", "--check", tasks=[ignored, {**PING, **task}])
     assert code == 4
     assert "cannot reach pg-b1." in error and "own.yml --check -e resilience_cluster=orders" in error, error
+
+
+REFUSE: t.Final = {"fraiseql.resilience.require": {"that": "false", "message": "refused"}}
+WRITE: t.Final = {"ansible.builtin.copy": {"content": "new", "dest": "{{ playbook_dir }}/written"}}
+#: Fails after it has created a directory, and reports no change.
+HALF_DONE: t.Final = {"ansible.builtin.file": {"path": "{{ playbook_dir }}/a/" + "b" * 300, "state": "directory"}}
+FROM_A_RUNBOOK: t.Final = json.dumps(
+    {"program": "a", "options": [], "given": [], "secrets": [], "playbooks": [], "own": {}}
+)
+
+
+def says_unchanged(folder: Path, tasks: list[dict[str, t.Any]], *options: str, **environment: str) -> bool:
+    """Whether a failed run with these tasks on two hosts says that it changed nothing."""
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": LOCAL, "hosts": {"a": {}, "b": {}}}}))
+    own = [{"hosts": "all", "gather_facts": False, "tasks": tasks}, {"import_playbook": "fraiseql.resilience.keys"}]
+    (folder / "own.yml").write_text(yaml.safe_dump(own))
+    ended = played(folder, "own.yml", *options, **environment)
+    assert ended.returncode == 2, ended.stdout + ended.stderr
+    return "Nothing was changed" in ended.stdout + ended.stderr
+
+
+@pytest.mark.parametrize(
+    ("tasks", "options", "unchanged"),
+    [
+        pytest.param([REFUSE], (), True, id="refused"),
+        pytest.param([{**REFUSE, "loop": [1, 2]}], (), True, id="refused in a loop"),
+        pytest.param([WRITE, REFUSE], ("--check",), True, id="check"),
+        pytest.param([{**WRITE, "check_mode": True}, REFUSE], (), True, id="planned"),
+        pytest.param([{**WRITE, "check_mode": False}, REFUSE], ("--check",), False, id="changed despite check"),
+        pytest.param([{**WRITE, "no_log": True, "loop": [1]}, REFUSE], (), False, id="earlier task"),
+        pytest.param([{**REFUSE, "when": "inventory_hostname == 'a'"}, WRITE], (), False, id="other host goes on"),
+        pytest.param([{"block": [REFUSE], "always": [WRITE]}], (), False, id="after the error"),
+        pytest.param([HALF_DONE], (), False, id="half done"),
+    ],
+)
+def test_nothing_was_changed_is_true_of_the_whole_run(
+    tmp_path: Path, tasks: list[dict[str, t.Any]], options: tuple[str, ...], unchanged: bool
+) -> None:
+    assert says_unchanged(tmp_path, tasks, *options) is unchanged
+    assert ((tmp_path / "written").exists() or (tmp_path / "a").exists()) is not unchanged
+
+
+def test_a_step_of_a_runbook_does_not_speak_for_the_earlier_steps(tmp_path: Path) -> None:
+    assert not says_unchanged(tmp_path, [REFUSE], RESILIENCE_COMMAND_LINE=FROM_A_RUNBOOK)

@@ -129,7 +129,6 @@ def test_a_switchover_is_refused_if_a_standby_cannot_be_disarmed(tmp_path: Path)
     code, said, done = disarmed(tmp_path, members)
     assert code != 0
     assert "pg-away did not answer, and could become a second primary" in said, said
-    assert "Nothing was changed." in said
     assert done == ["primary", "pg-a2"]
 
 

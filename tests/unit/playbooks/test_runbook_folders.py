@@ -307,7 +307,7 @@ def test_a_decision_is_automatic_only_for_the_runbooks_own_fault(name: str, said
     [source] = [one for one in catalogue.sources() if one.folder == name]
     [decision] = [step for step in source.document["steps"] if step["type"] == "decision"]
     [test] = [branch["test"] for branch in decision["branches"] if "test" in branch]
-    look = {"outcome": "failure", "said": [f"observer: {said}. Nothing was changed."]}
+    look = {"outcome": "failure", "said": [f"observer: {said}."]}
     assert expressions.holds(test, {"look": look}) is taken
 
 

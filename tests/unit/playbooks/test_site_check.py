@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from local_play import played
 
 ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
 NO_STANZA = {
@@ -77,3 +78,21 @@ def test_check_mode_works_on_hosts_without_any_setup(tmp_path: Path, engine: str
     assert ended.returncode == 0, ended.stdout[-3000:]
     assert "unreachable=0    failed=0" in ended.stdout
     assert {path: path.exists() for path in before} == before
+
+
+@pytest.mark.parametrize("options", [[], ["--check"]])
+def test_missing_hosts_are_named_together_before_the_first_change(tmp_path: Path, options: list[str]) -> None:
+    secrets = ["replication_password", "monitor_password", "probe_password", "cipher_passphrase"]
+    variables = {
+        "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "resilience_cluster": "orders",
+        "resilience_region": "a", "resilience_monitoring": True, "resilience_postgresql_version": 17,
+        **{f"resilience_{secret}": "0123456789abcdef" for secret in secrets},
+    }  # fmt: skip
+    hosts = {"hosts": {"a1": {}, "a2": {}}}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"orders": {**hosts, "vars": variables}, "members": hosts}))
+    # Without the refusal, the run must not set up this machine.
+    only_first_play = ["--tags", "always", "-e", f"__resilience_root={tmp_path}/host"]
+    said = played(tmp_path, "fraiseql.resilience.site", *only_first_play, *options).stdout
+    for told in ("exactly one repository host", "needs a gateway", "needs an observer", "Nothing was changed."):
+        assert told in said, said
+    assert not (tmp_path / "host").exists()

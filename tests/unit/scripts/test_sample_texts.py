@@ -16,7 +16,7 @@ def found() -> list[str]:
 
 def test_messages_include_their_values_and_one_next_step(found: list[str]) -> None:
     assert len(found) > 300
-    own = "<server> is not a member of <cluster>. Given: server=<server>. Possible: <members>. Nothing was changed."
+    own = "<server> is not a member of <cluster>. Given: server=<server>. Possible: <members>."
     assert own in found
     assert not [one for one in found if "{{" in one or "{%" in one or one.count("Next: ") > 1]
 

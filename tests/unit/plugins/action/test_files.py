@@ -217,5 +217,4 @@ def test_a_file_that_its_program_refuses_keeps_its_old_content(play: Play) -> No
     assert (
         "there/text keeps its old content, because sh found an error in the new content: unknown word. Next: " in said
     )
-    assert "Nothing was changed." in said
     assert (play.folder / "there/text").read_text() == '{"a": "1"}\n'

@@ -86,4 +86,4 @@ def test_the_page_is_written_only_if_it_differs(control: t.Any, tmp_path: Path) 
 )
 def test_bad_input_is_refused(control: t.Any, given: dict[str, t.Any], told: str) -> None:
     answer = planned(control, **given)
-    assert answer.rc != 0 and told in answer.stdout and "Nothing was changed" in " ".join(answer.stdout.split())
+    assert answer.rc != 0 and told in answer.stdout

@@ -45,9 +45,7 @@ def required(**options: t.Any) -> dict[str, t.Any]:
 def test_the_advised_command_fulfils_the_condition(tmp_path: Path) -> None:
     said = run(tmp_path, required(next_variables={"wanted": "b c"}), options=["-e", "wanted=a", "-e", "other=1"])
     assert said["error"] == "RefusedError"
-    assert said["msg"].endswith(
-        f"Next: run the same command again with 'wanted=\"b c\"'. Nothing was changed.\n  {said['next_command']}"
-    )
+    assert said["msg"].endswith(f"Next: run the same command again with 'wanted=\"b c\"'.\n  {said['next_command']}")
     assert "wanted=a" not in said["next_command"]
     again = subprocess.run(
         said["next_command"], shell=True, cwd=tmp_path, env={**os.environ, "PATH": "/usr/bin:/bin"}, check=False,

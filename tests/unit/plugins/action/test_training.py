@@ -121,7 +121,7 @@ def test_no_fault_is_injected_if_the_cluster_cannot_be_observed(lab: t.Any) -> N
     """The fault is injected by a separate run, which starts like every drill."""
     done = training(lab, *ANNA)
     assert done.returncode != 0
-    assert "the fault could not be created" in said(done) and "Nothing was changed" in said(done), done.stdout
+    assert "the fault could not be created" in said(done), done.stdout
     assert "observer" in said(done) and "cellar" not in done.stdout, done.stdout
     assert list((lab.folder / "evidence").iterdir()) == []
 

@@ -192,7 +192,6 @@ def test_the_error_of_a_failed_hold_says_whether_something_changed(outcome: str,
     assert isinstance(error, kind)
     result = error.as_result()
     assert result["changed"] is changed and result["next_step"] == "do this"
-    assert ("Nothing was changed." in result["msg"]) is not changed
 
 
 def test_a_success_has_no_error_and_blocking_clients_are_named() -> None:

@@ -65,9 +65,9 @@ class Debian:
         with pytest.raises(host_survey.Obstacles) as refused:
             self.survey(state="claimed", **given)
         assert self.files() == before
-        words = str(refused.value.as_result()["msg"])
-        assert words.endswith("Nothing was changed.")
-        return words
+        result = refused.value.as_result()
+        assert (result["error"], result["changed"]) == ("RefusedError", False)
+        return str(result["msg"])
 
     def files(self) -> dict[str, bytes]:
         return {str(path): path.read_bytes() for path in self.root.rglob("*") if path.is_file()}

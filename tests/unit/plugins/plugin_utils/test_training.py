@@ -93,7 +93,7 @@ def test_names_and_times_of_files_do_not_reveal_the_scenario(kept: training.Kept
 def test_a_fault_without_a_mark_was_not_injected_and_leaves_nothing(kept: training.Kept) -> None:
     with pytest.raises(UnknownError, match="the cluster is not healthy") as caught:
         begun(kept, Ansible("failure", marks=False, said=("the cluster is not healthy",)))
-    assert caught.value.as_result()["msg"].endswith("Nothing was changed.")
+    assert not caught.value.changed
     assert not kept.folder.exists()
 
 

@@ -115,7 +115,6 @@ def test_wrong_variables_are_refused_before_any_change(tmp_path: Path) -> None:
     assert set(refused) == {name for name, (_variables, told) in CASES.items() if told}, said
     for name, line in refused.items():
         assert CASES[name][1] in line
-        assert "Nothing was changed." in line
     assert "hidden" not in said
 
 

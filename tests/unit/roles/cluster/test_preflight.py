@@ -59,7 +59,7 @@ def test_names_can_have_digits_dots_dashes_and_capitals(tmp_path: Path) -> None:
 def test_invalid_names_are_refused(tmp_path: Path, variables: dict[str, t.Any], told: str) -> None:
     said = run(tmp_path, **variables)
     assert told in said, said
-    assert "Nothing was changed." in said
+    assert "changed=0" in said
 
 
 def test_a_host_of_another_cluster_is_refused(tmp_path: Path) -> None:

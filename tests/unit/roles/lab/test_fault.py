@@ -65,7 +65,6 @@ def test_a_host_outside_of_a_lab_is_refused(tmp_path: Path) -> None:
     done = run(script, "make", "one", "60", MADE=f"touch {tmp_path}/harmed", UNDONE="true")
     assert done.returncode == 3
     assert "does not belong to a lab, and faults are injected only in labs" in done.stderr
-    assert "Nothing was changed" in done.stderr
     assert not (tmp_path / "harmed").exists()
 
 

@@ -54,7 +54,7 @@ def test_settings_without_an_effect_on_recovery_are_allowed(tmp_path: Path) -> N
 def test_settings_that_recovery_needs_cannot_be_changed(tmp_path: Path, settings: dict[str, t.Any], said: str) -> None:
     code, told = judged(tmp_path, **settings)
     assert code != 0
-    assert said in told and "Nothing was changed." in told, told
+    assert said in told, told
 
 
 def test_settings_that_the_roles_write_cannot_be_changed() -> None:

@@ -23,7 +23,6 @@ def test_an_unknown_cluster_is_refused_with_the_possible_names(cluster: str | No
         confirm(cluster, cluster, ["billing", "orders"])
     message = caught.value.as_result()["msg"]
     assert "billing, orders" in message
-    assert "Nothing was changed." in message
 
 
 @pytest.mark.parametrize("confirmation", [None, "", "billing", "Orders", "yes"])

@@ -140,7 +140,6 @@ def test_a_day_cannot_have_more_scenarios_than_there_are(scenarios: list[Scenari
 
 def assert_said(error: InputError, pattern: str) -> None:
     text = error.as_result()["msg"]
-    assert text.endswith("Nothing was changed.")
     assert re.search(pattern, text), text
 
 

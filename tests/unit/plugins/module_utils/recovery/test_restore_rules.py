@@ -96,7 +96,7 @@ def test_a_region_is_given_up_only_if_it_is_lost_and_the_loss_is_accepted(
         planned(Asked(lost_region=region), seen)
     message = caught.value.as_result()["msg"]
     assert re.search(said, message), message
-    assert message.endswith("Nothing was changed.")
+    assert not caught.value.changed
 
 
 def test_nothing_can_be_restored_without_the_only_region() -> None:
