@@ -93,7 +93,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, replay
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, replay, server_log
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import last_switch, reached
 
 
@@ -109,11 +109,10 @@ def read_member(path: str) -> replay.Member:
         raise InputError(
             f"could not read the file that describes this member: {error}", given=path, next_playbook="site"
         ) from error
-    log_file = f"/var/log/postgresql/postgresql-{facts['version']}-{facts['cluster_name']}.log"
     names = {field.name for field in dataclasses.fields(replay.Member)} - {"log_file"}
     # Start PostgreSQL without Patroni, which would make the member follow the current leader.
     facts["unit"] = facts.get("server_unit", facts["unit"])
-    return replay.Member(log_file=log_file, **{name: facts[name] for name in names})
+    return replay.Member(log_file=server_log.path_of(facts), **{name: facts[name] for name in names})
 
 
 def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) -> dict[str, t.Any]:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 import typing as t
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,6 +14,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock imp
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fencing
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
     fatal_lines,
     history_file_name,
@@ -27,11 +27,6 @@ LEFT_SETTINGS = """
 SELECT string_agg(DISTINCT name, ' ') FROM pg_file_settings
  WHERE sourcefile LIKE '%/postgresql.auto.conf' AND (name = 'restore_command' OR name LIKE 'recovery\\_target%')
 """
-#: After a failed recovery, this many bytes are read from the end of the server's log.
-LOG_TAIL_BYTES = 64 * 1024
-#: With logging_collector, this is the last line in Debian's log file.
-COLLECTED = re.compile(r'Future log output will appear in directory "(.+)"')
-NEWEST_LOG = 'cd "$1" && cd "$2" && ls -t | grep -v "[.]\\(csv\\|json\\)$" | head -n 1 | xargs -d "\\n" tail -c "$3" --'
 
 
 class RecoveryDied(UnknownError):
@@ -86,14 +81,14 @@ def await_end(member: Member, *, timeout: float, run: Runner) -> None:
     :raises RecoveryDied: the unit stopped or failed.
     :raises UnknownError: recovery did not end within ``timeout`` seconds.
     """
-    log_begin = _size(member.log_file)
+    log = ServerLog.from_now(member.log_file, member.data_dir, member.os_user, run)
     settle = Deadline(5)
 
     def ended() -> bool | None:
         if _in_recovery(member, run) is False:
             return True
         if _unit_state(member, run) in ("failed", "inactive") and settle.expired():
-            raise RecoveryDied(fatal_lines(_log(member, log_begin, run)))
+            raise RecoveryDied(fatal_lines(log.read()))
         return None
 
     poll(ended, timeout=timeout, interval=POLL_SECONDS, what=f"the recovery on {member.unit} ends")
@@ -151,32 +146,3 @@ def _in_recovery(member: Member, run: Runner) -> bool | None:
 
 def _unit_state(member: Member, run: Runner) -> str:
     return run(["systemctl", "is-active", member.unit], timeout=10, check=False).stdout.strip()
-
-
-def _log(member: Member, begin: int, run: Runner) -> str:
-    """What the server has logged. Root does not read the collector's file, because the user postgres chooses it."""
-    text = _read_from(member.log_file, begin)
-    if not (collected := COLLECTED.search(text)):
-        return text
-    argv = ["sh", "-c", NEWEST_LOG, "log", member.data_dir, collected[1], str(LOG_TAIL_BYTES)]
-    newest = run(argv, timeout=10, user=member.os_user, check=False).stdout
-    # The file may also have the lines of earlier starts.
-    return newest.rpartition("starting PostgreSQL")[2] or text
-
-
-def _size(path: str) -> int:
-    try:
-        return Path(path).stat().st_size
-    except FileNotFoundError:
-        return 0
-
-
-def _read_from(path: str, begin: int) -> str:
-    try:
-        with open(path, "rb") as log:
-            size = _size(path)
-            # A log that is shorter than before has been rotated, so all of it is new.
-            log.seek(max(begin if begin <= size else 0, size - LOG_TAIL_BYTES))
-            return log.read().decode("utf-8", errors="replace")
-    except FileNotFoundError:
-        return ""

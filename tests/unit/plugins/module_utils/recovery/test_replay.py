@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import replay
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import replay, server_log
 
 
 class Host:
@@ -107,8 +107,8 @@ class Over:
 
 def test_a_rotated_log_is_read_from_its_beginning(member: replay.Member) -> None:
     Path(member.log_file).write_text("FATAL:  new\n")
-    assert "FATAL:  new" in replay._read_from(member.log_file, 10_000)
-    assert replay._read_from("/nowhere/at/all", 0) == ""
+    assert "FATAL:  new" in server_log._read_from(member.log_file, 10_000)
+    assert server_log._read_from("/nowhere/at/all", 0) == ""
 
 
 def test_the_wait_for_a_recovery_has_a_limit(member: replay.Member) -> None:
