@@ -30,11 +30,7 @@
       ansible.builtin.include_tasks: tasks/restore_chosen.yml
 
     - name: Archive the newest WAL of the primary
-      fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        state: checked
-      # Ansible evaluates this host even if it skips the task.
-      delegate_to: "{{ cluster.primary | default(restore.member, true) }}"
+      ansible.builtin.include_tasks: tasks/time_archived.yml
       when: cluster.primary is not none and not ansible_check_mode
 
     - name: Check that the recovery window includes the restore target
@@ -92,7 +88,7 @@
         target: "{{ restore.target | default(omit, true) }}"
         exclusive: "{{ restore.exclusive }}"
         # PostgreSQL would follow the newest timeline in the archive, and that may be a second primary's.
-        timeline: "{{ restore.timeline | default(window.target.timeline, true) | default(omit, true) }}"
+        timeline: "{{ window.target.timeline }}"
         repo: "{{ restore.repo | default(window.target.repo, true) | default(omit, true) }}"
         set: "{{ restore.set | default(window.target.set, true) | default(omit, true) }}"
         keep: "{{ restore.keep }}"

@@ -60,7 +60,7 @@
               type: time
               target: "{{ time }}"
               exclusive: false
-              timeline: "{{ resilience_restore_timeline | default(cluster.timeline or '') }}"
+              timeline: "{{ resilience_restore_timeline | default('') }}"
               repo: "{{ resilience_restore_repo | default('') }}"
 
         - name: Restore the copy and start its server
@@ -77,7 +77,8 @@
         - name: Show the plan to restore the copy
           ansible.builtin.debug:
             msg: >-
-              {{ resilience_copy_host }} can run a copy of {{ time }} from backup {{ served.label }}. The copy needs
+              {{ resilience_copy_host }} can run a copy of {{ time }} from backup {{ served.label }}, along timeline
+              {{ window.target.timeline }}. The copy needs
               {{ served.room.needed_bytes // 1048576 }} MB, and {{ served.room.free_bytes // 1048576 }} MB are free.
           when: ansible_check_mode
 

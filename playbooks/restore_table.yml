@@ -67,7 +67,8 @@
     - name: Show the plan to restore the tables
       ansible.builtin.debug:
         msg: >-
-          {{ present.tables | join(', ') }} can be restored to {{ time }} from backup {{ extracted.label }}. The temporary copy needs
+          {{ present.tables | join(', ') }} can be restored to {{ time }} from backup {{ extracted.label }}, along timeline
+          {{ window.target.timeline }}. The temporary copy needs
           {{ (extracted.room.needed_bytes / 1048576) | round | int }} MB, and {{ (extracted.room.free_bytes / 1048576) | round | int }} MB
           are free.
       when: ansible_check_mode
@@ -95,6 +96,7 @@
                 table: "{{ present.tables | join(', ') }}"
                 time: "{{ time }}"
                 backup: "{{ extracted.label }}"
+                timeline: "{{ window.target.timeline }}"
                 seconds: "{{ extracted.seconds }}"
                 comparison: "{{ loaded.comparisons }}"
           register: sealed

@@ -10,9 +10,35 @@
   delegate_to: "{{ cluster.primary }}"
   register: present
 
+- name: table_restored | Ask the host of the temporary copy
+  ansible.builtin.ping:
+  delegate_to: "{{ resilience_verify_host | default(repository) }}"
+  ignore_unreachable: true
+  register: copy_host
+
+- name: table_restored | Check that the host of the temporary copy answers
+  fraiseql.resilience.require:
+    that: copy_host.ping is defined
+    message: >-
+      {{ resilience_verify_host | default(repository) }} does not answer, so the temporary copy of the cluster needs another host
+    next_variables:
+      resilience_verify_host: "{{ cluster.members | selectattr('standing', '==', 'standby') | map(attribute='name') | last | default(cluster.primary) }}"
+
 - name: table_restored | Extend the recovery window until now
   ansible.builtin.include_tasks: time_archived.yml
   when: not ansible_check_mode
+
+- name: table_restored | Choose a repository with the newest WAL
+  ansible.builtin.include_tasks: target_judged.yml
+  vars:
+    asked: "{{ resilience_verify_host | default(repository) }}"
+    restore:
+      type: default
+      target: ""
+      exclusive: false
+      timeline: "{{ resilience_restore_timeline | default('') }}"
+      repo: "{{ resilience_restore_repo | default('') }}"
+  when: asked_time | length == 0
 
 - name: table_restored | Search the WAL for the mistake
   fraiseql.resilience.restored_table:
@@ -22,8 +48,8 @@
     since: "{{ resilience_restore_since | default(omit, true) }}"
     present: "{{ present }}"
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repo: "{{ resilience_restore_repo | default(omit, true) }}"
-    timeline: "{{ resilience_restore_timeline | default(cluster.timeline, true) }}"
+    repo: "{{ window.target.repo }}"
+    timeline: "{{ window.target.timeline }}"
     directory: "{{ resilience_verify_directory | default(omit) }}"
   delegate_to: "{{ resilience_verify_host | default(repository) }}"
   register: searched
@@ -37,14 +63,15 @@
 - name: table_restored | Check that the recovery window includes the restore time
   ansible.builtin.include_tasks: target_judged.yml
   vars:
-    asked: "{{ repository }}"
+    asked: "{{ resilience_verify_host | default(repository) }}"
     # Check mode does not archive the newest WAL. The restore will.
     awaited: "{{ ansible_check_mode and not present.archived and asked_time | length > 0 }}"
     restore:
       type: "{{ 'default' if awaited else 'time' }}"
       target: "{{ '' if awaited else time }}"
       exclusive: false
-      timeline: "{{ resilience_restore_timeline | default(cluster.timeline or '') }}"
+      # The search has followed the current timeline.
+      timeline: "{{ resilience_restore_timeline | default('' if asked_time else cluster.timeline) }}"
       repo: "{{ resilience_restore_repo | default('') }}"
 
 - name: table_restored | Create a passphrase to encrypt the copied rows
@@ -53,6 +80,8 @@
   no_log: true
 
 - name: table_restored | Move the rows to the primary through the repository
+  vars:
+    through: "{{ 2 if 1 in window.unusable | map(attribute='repo') else 1 }}"
   block:
     - name: table_restored | Copy the tables out of a temporary restore of the cluster
       fraiseql.resilience.restored_table:
@@ -66,6 +95,7 @@
         repo: "{{ window.target.repo }}"
         set: "{{ window.target.set }}"
         timeline: "{{ window.target.timeline }}"
+        through: "{{ through }}"
         passphrase: "{{ table_passphrase }}"
         directory: "{{ resilience_verify_directory | default(omit) }}"
       delegate_to: "{{ resilience_verify_host | default(repository) }}"
@@ -90,6 +120,7 @@
         state: removed
         table: "{{ resilience_table }}"
         stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        through: "{{ through }}"
         passphrase: "{{ table_passphrase }}"
       delegate_to: "{{ resilience_verify_host | default(repository) }}"
       when: not ansible_check_mode

@@ -1,15 +1,14 @@
 ---
-# Included on the observer. Afterwards, the recovery window reaches until now. Needs: cluster, with a primary.
+# Included on the observer. Lets the primary archive its WAL until now. target_judged.yml waits for it, if the target needs it. Needs:
+# cluster, with a primary. Sets: newest_segment.
 
 # Recovery stops at a time only if a later transaction follows, and an idle cluster may have no later transaction.
-- name: time_archived | Commit a transaction so that WAL passes the restore time
+- name: time_archived | Commit a transaction and complete the WAL segment
   ansible.builtin.include_tasks: member_sql.yml
   vars:
     member: "{{ cluster.primary }}"
-    statement: SELECT pg_current_xact_id()
+    statement: BEGIN; SELECT pg_current_xact_id(); COMMIT; SELECT pg_walfile_name(pg_switch_wal() - 1)
 
-- name: time_archived | Archive the newest WAL of the primary
-  fraiseql.resilience.pgbackrest_stanza:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    state: checked
-  delegate_to: "{{ cluster.primary }}"
+- name: time_archived | Store the name of the WAL segment in a variable
+  ansible.builtin.set_fact:
+    newest_segment: "{{ member_sql.stdout_lines | last }}"

@@ -33,7 +33,7 @@ ARGUMENTS: t.Final[dict[str, t.Any]] = {
     "reuse": {"type": "bool", "default": True},
 }
 #: Options that are returned as they were given.
-REQUEST: t.Final = ("type", "target", "exclusive", "set", "keep", "reuse")
+REQUEST: t.Final = ("type", "target", "exclusive", "timeline", "set", "keep", "reuse")
 
 
 class ActionModule(ActionBase):
@@ -57,7 +57,6 @@ class ActionModule(ActionBase):
             "changed": False,
             **plan.as_dict(),
             **{name: given[name] for name in REQUEST},
-            "timeline": given["timeline"] or given["cluster"]["timeline"],
             "repo": given["repo"] or (STORE if plan.without_repository else ""),
         }
 

@@ -46,8 +46,18 @@ options:
         type: bool
         default: false
       timeline:
-        description: Number of the timeline to follow. By default the one that was archived last.
+        description:
+          - Number of the timeline to follow.
+          - By default, a time means the timeline that was current at that time, also if a restore has abandoned it
+            since. If an LSN, a restore point or a transaction exists in several histories, the module fails.
         type: int
+      current:
+        description: Number of the timeline that the cluster writes. By default the one that was archived last.
+        type: int
+      set:
+        description: >-
+          Label of the only backup to use. Without it, the WAL is searched for a restore point or a transaction.
+        type: str
       repo:
         description: Number of the only repository to use. The module does not read the others.
         type: int
@@ -55,6 +65,20 @@ options:
     description: Whether the task fails if the target is outside the recovery window. The error names the window.
     type: bool
     default: false
+  answer_within:
+    description: >-
+      Seconds within which each repository must answer. They are then asked separately, so that one that hangs does not
+      delay the others.
+    type: float
+  segment:
+    description: >-
+      Name of the WAL segment that the primary has just completed. If O(target) needs it, the module waits until one
+      repository has it.
+    type: str
+  segment_within:
+    description: Seconds to wait at most for O(segment).
+    type: float
+    default: 180.0
   read_wal:
     description: Whether to read the last WAL segments to find the last archived commit.
     type: bool
@@ -166,6 +190,15 @@ target:
     timeline:
       description: Number of the timeline to follow.
       type: int
+    last_record:
+      description: For the type V(default), the LSN of the last archived record.
+      type: str
+unusable:
+  description: The repositories that cannot be read or hold another cluster. A recovery must leave them out.
+  returned: when O(target) was given
+  type: list
+  elements: dict
+  sample: [{repo: 2, reason: repository 2 gave no answer within 15 s}]
 """
 
 

@@ -55,7 +55,7 @@ options:
     type: bool
     default: false
   timeline:
-    description: Number of the timeline that recovery follows. By default the cluster's.
+    description: Number of the timeline that recovery follows.
     type: int
   repo:
     description: Number of the repository.
@@ -117,7 +117,7 @@ repo:
   type: str
   sample: ""
 timeline:
-  description: Number of the timeline that recovery follows. Null if it is unknown.
+  description: Number of the timeline that recovery follows. Null if the target decides.
   returned: success
   type: int
   sample: 3

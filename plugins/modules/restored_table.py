@@ -83,6 +83,11 @@ options:
   repo:
     description: Number of the repository to read, for V(searched) and V(extracted). The default is the first one.
     type: int
+  through:
+    description: >-
+      Number of the repository that carries the rows to the primary, for V(extracted) and V(removed). By default the
+      first one.
+    type: int
   set:
     description: >-
       Label of the backup to restore, for V(extracted). M(fraiseql.resilience.recovery_window_info) returns
@@ -301,6 +306,7 @@ def argument_spec() -> dict[str, t.Any]:
         "existed": {"type": "bool", "default": False},
         "stanza": {"type": "str"},
         "repo": {"type": "int"},
+        "through": {"type": "int"},
         "set": {"type": "str"},
         "timeline": {"type": "int"},
         "passphrase": {"type": "str", "no_log": True},
@@ -325,12 +331,13 @@ REQUIRED_IF = [
 
 
 def repository(params: dict[str, t.Any]) -> tuple[scratch.Place, int]:
-    """The place for temporary copies on this repository host, and the number of its first repository."""
-    host = points.described("repository", params["descriptor"])
+    """The place for temporary copies on this host, and the number of the repository that carries the rows."""
+    kind = "repository" if (points.DESCRIPTORS / "repository.json").exists() else "member"
+    host = points.described(kind, params["descriptor"])
     place = scratch.Place(
         host["bin_dir"], params["user"], Path(params["directory"]), params["configuration"], params["restore_command"]
     )
-    return place, min(host.get("repos") or [1])
+    return place, params["through"] or min(host.get("repos") or [1])
 
 
 def searched(params: dict[str, t.Any], tables: list[Table], run: command.Runner) -> dict[str, t.Any]:

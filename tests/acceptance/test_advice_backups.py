@@ -250,11 +250,12 @@ def test_advice_leads_to_a_healthy_cluster(lab: Lab, tmp_path: Path, case: Case,
 
 
 def test_a_restore_that_ended_too_early_can_be_repeated(lab: Lab, tmp_path: Path, record_property: Record) -> None:
-    """PostgreSQL finds out only at the end of the WAL that the name of the restore point is misspelt."""
+    """With a chosen backup, PostgreSQL finds out only at the end of the WAL that the restore point is misspelt."""
     with staged(lab, tmp_path) as scene:
         scene.sql("primary", "SELECT pg_create_restore_point('before_mistake')")
         scene.sql("primary", "SELECT pg_switch_wal()")
-        asked = command(scene, play(RESTORE, restore_type="name", restore_target="before_mistke"))
+        newest = lab.said(lab.primary, "runuser -u postgres -- pgbackrest --repo=1 info | grep 'backup: '").split()[-1]
+        asked = command(scene, play(RESTORE, restore_type="name", restore_target="before_mistke", restore_set=newest))
         advised = follow(scene, asked, lambda printed: printed.replace("before_mistke", "before_mistake"))
         assert eventually(lambda: healthy(lab), seconds=120)
         # The restore has begun a new timeline. PostgreSQL's record of it is lost for a moment.

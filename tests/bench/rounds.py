@@ -348,6 +348,7 @@ def restored(bench: Bench, repo: int, *, keep: bool = True, reuse: bool = True) 
     wanted = {
         "resilience_restore_type": "lsn",
         "resilience_restore_target": target,
+        "resilience_restore_timeline": lab.standings()[lab.primary].timeline,
         "resilience_restore_exclusive": True,
         "resilience_restore_repo": repo,
         "resilience_restore_keep": keep,

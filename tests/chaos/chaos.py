@@ -112,7 +112,11 @@ def lose_region(bench: Bench) -> list[str]:
 def to_now(bench: Bench) -> list[str]:
     target = bench.lab.value(bench.lab.primary, "SELECT pg_current_wal_lsn()")
     bench.lab.sql(bench.lab.primary, "CREATE TABLE chaos (); DROP TABLE chaos")
-    return ["-e", "resilience_restore_type=lsn", "-e", f"resilience_restore_target={target}"]
+    timeline = bench.lab.standings()[bench.lab.primary].timeline
+    return [
+        "-e",
+        f"resilience_restore_type=lsn resilience_restore_target={target} resilience_restore_timeline={timeline}",
+    ]
 
 
 def commit_restore(bench: Bench) -> None:

@@ -47,7 +47,6 @@ RUN = "in /run, which only root can change"
 #: Files that may change other files directly, with the reason.
 EXCEPTIONS = {
     "plugins/module_utils/core/clock.py": RUN,
-    "plugins/module_utils/repository/archive_facts.py": OWN_FOLDER,
     "plugins/module_utils/incident/receiver_trial.py": OWN_FOLDER,
     "plugins/module_utils/incident/response/evidence_facts.py": SERVICE,
     "plugins/module_utils/incident/response/phones.py": SERVICE,

@@ -46,3 +46,5 @@
         resilience_restore_type: lsn
         resilience_restore_target: "{{ last_good.marker.lsn }}"
         resilience_restore_exclusive: true
+        # An earlier drill may have abandoned a timeline with the same LSN.
+        resilience_restore_timeline: "{{ last_good.marker.timeline }}"

@@ -8,6 +8,7 @@ Sources: ``pgbackrest repo-ls`` and ``repo-get`` (decrypts, does not decompress)
 
 from __future__ import annotations
 
+import itertools
 import re
 import tempfile
 import typing as t
@@ -15,21 +16,78 @@ from dataclasses import replace
 from datetime import datetime, timezone
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client, Stanza
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import Chain, walk
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import End, Holdings
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import (
+    ARCHIVED,
+    Chain,
+    walk,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import End, Holdings, Target
 
 #: Lines of pg_waldump: the LSN of a record, and the time of a commit or abort.
 RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
 ENDED = re.compile(
     r"desc: (?:COMMIT|ABORT|COMMIT_PREPARED|ABORT_PREPARED) .*?(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+) UTC"
 )
-#: Read at most this many segments to find the last commit. An idle cluster archives segments without one.
+#: Read at most this many segments to find a commit. An idle cluster archives segments without one.
 SEGMENTS_READ = 6
+#: Seconds for which each timeline is searched for a transaction or a restore point.
+SEARCH_SECONDS = 300.0
 DECOMPRESS = {"gz": "gzip", "zst": "zstd", "lz4": "lz4", "bz2": "bzip2"}
+
+
+class ArchivedWal:
+    """Reads the content of a repository's WAL segments, for :mod:`history_rules`.
+
+    :param thorough: search the last commit of a timeline in any number of segments.
+    """
+
+    def __init__(self, client: Client, chain: Chain, paths: t.Iterable[str], bin_dir: str, *, thorough: bool) -> None:
+        self._client, self._chain, self._bin_dir, self._thorough = client, chain, bin_dir, thorough
+        self._paths = {Path(path).name[:24]: path for path in paths if ARCHIVED.match(Path(path).name)}
+        self._ends: dict[int, End] = {}
+
+    def first_commit(self, timeline: int) -> float | None:
+        line = self._chain.timelines[timeline]
+        for segment in sorted(line.arrived)[:SEGMENTS_READ]:
+            own = [moment for lsn, moment in commits(self._dump(timeline, segment, "Transaction")) if lsn >= line.begin]
+            if own:
+                return min(own)
+        return None
+
+    def end(self, timeline: int) -> End:
+        if timeline not in self._ends:
+            self._ends[timeline] = self._read_end(timeline)
+        return self._ends[timeline]
+
+    def places(self, target: Target, segments: t.Iterable[tuple[int, int]]) -> t.Iterator[tuple[int, int]]:
+        deadline = Deadline(SEARCH_SECONDS)
+        with Wait(SEARCH_SECONDS) as wait:
+            for timeline, segment in itertools.takewhile(lambda _one: not deadline.expired(), segments):
+                wait.tell(f"until {target} is found in the WAL; now at {self._chain.name(timeline, segment)}")
+                text = self._dump(timeline, segment, "XLOG" if target.type == "name" else "Transaction")
+                yield from ((timeline, lsn) for lsn in stops(text, target))
+
+    def _read_end(self, timeline: int) -> End:
+        line, end = self._chain.timelines[timeline], End()
+        segments = range(line.spans[-1].last, line.spans[-1].first - 1, -1) if line.spans else ()
+        for count, segment in enumerate(segments, start=1):
+            read = parse_dump(self._dump(timeline, segment))
+            end = replace(read, last_record=end.last_record or read.last_record)
+            if end.commit_time is not None or (count >= SEGMENTS_READ and not self._thorough):
+                break
+        return end
+
+    def _dump(self, timeline: int, segment: int, manager: str | None = None) -> str:
+        name = self._chain.name(timeline, segment)
+        with tempfile.TemporaryDirectory(prefix="resilience-wal-") as directory:
+            file = Path(directory) / name
+            fetch(self._client, self._chain.repo, self._paths[name], file)
+            return waldump(self._client.run, file, self._bin_dir, self._client.timeout, manager)
 
 
 def holdings(client: Client, stanza: Stanza, repo: int, bin_dir: str | None, timeline: int | None = None) -> Holdings:
@@ -38,16 +96,30 @@ def holdings(client: Client, stanza: Stanza, repo: int, bin_dir: str | None, tim
     :param bin_dir: folder of pg_waldump; None: do not read the end of the WAL.
     :param timeline: read the end of this timeline; default: the timeline whose last segment arrived last.
     """
+    return opened(client, stanza, repo, bin_dir, timeline)[0]
+
+
+def opened(
+    client: Client, stanza: Stanza, repo: int, bin_dir: str | None, timeline: int | None, *, thorough: bool = False
+) -> tuple[Holdings, ArchivedWal | None]:
+    """Return :func:`holdings`, and a reader of the WAL if there is a ``bin_dir``."""
     held, folder, files = _listed(client, stanza, repo)
     if _doubtful(held):
         # During the listing, WAL may arrive out of order and backups may expire. A real gap is also in the second
         # listing.
         held, folder, files = _listed(client, client.info(repo), repo)
-    number = timeline or held.chain.newest()
-    ends: dict[int, End] = {}
-    if bin_dir is not None and number is not None and number in held.chain.timelines:
-        ends[number] = read_end(client, repo, folder, held.chain, number, files, bin_dir)
-    return replace(held, ends=ends)
+    if bin_dir is None:
+        return held, None
+    chain = held.chain
+    wal = ArchivedWal(client, chain, [f"{folder}/{path}" for path in files], bin_dir, thorough=thorough)
+    wanted = [timeline or chain.newest() or 0, *chain.archived_late()]
+    return replace(held, ends={number: wal.end(number) for number in wanted if number in chain.timelines}), wal
+
+
+def has_segment(client: Client, stanza: Stanza, repo: int, name: str) -> bool:
+    archive = stanza.archive(repo)
+    files = client.files(repo, f"archive/{stanza.name}/{archive.name}/{name[:16]}", recurse=False) if archive else {}
+    return any(file.startswith(name) and ARCHIVED.match(file) for file in files)
 
 
 def _listed(client: Client, stanza: Stanza, repo: int) -> tuple[Holdings, str, list[str]]:
@@ -85,34 +157,6 @@ def read_histories(client: Client, repo: int, folder: str, files: t.Iterable[str
     return histories
 
 
-def read_end(
-    client: Client, repo: int, folder: str, chain: Chain, timeline: int, files: t.Sequence[str], bin_dir: str
-) -> End:
-    """Read the last record and the last commit of a timeline from its last segments."""
-    paths = {path.rpartition("/")[2][:24]: path for path in files if "-" in path.rpartition("/")[2]}
-    spans = chain.timelines[timeline].spans
-    last = spans[-1] if spans else None
-    end = End()
-    if last is None:
-        return end
-    for segment in range(last.last, max(last.first, last.last - SEGMENTS_READ + 1) - 1, -1):
-        name = chain.name(timeline, segment)
-        record, commit = dump(client, repo, f"{folder}/{paths[name]}", name, bin_dir)
-        end = End(end.last_record if end.last_record is not None else record, commit)
-        if commit is not None:
-            break
-    return end
-
-
-def dump(client: Client, repo: int, path: str, name: str, bin_dir: str) -> tuple[int | None, float | None]:
-    """Return the LSN of the last record in an archived segment, and the time of its last commit or abort."""
-    with tempfile.TemporaryDirectory(prefix="resilience-wal-") as directory:
-        Path(directory).chmod(0o700)
-        file = Path(directory) / name
-        fetch(client, repo, path, file)
-        return parse_dump(waldump(client.run, file, bin_dir, client.timeout))
-
-
 def fetch(client: Client, repo: int, path: str, file: Path) -> None:
     """Write a file of the repository to ``file``, decrypted and decompressed.
 
@@ -128,9 +172,10 @@ def fetch(client: Client, repo: int, path: str, file: Path) -> None:
     )
 
 
-def waldump(run: Runner, file: Path, bin_dir: str, timeout: float) -> str:
+def waldump(run: Runner, file: Path, bin_dir: str, timeout: float, manager: str | None = None) -> str:
     """Return pg_waldump's output for one segment. Exit code 1 is no error: the last page of the segment is not full."""
-    done = run([f"{bin_dir}/pg_waldump", str(file)], timeout=timeout, check=False)
+    only = [f"--rmgr={manager}"] if manager else []
+    done = run([f"{bin_dir}/pg_waldump", *only, str(file)], timeout=timeout, check=False)
     if done.rc not in (0, 1):
         raise CommandError(
             f"pg_waldump crashed or was killed while it read WAL segment {file.name}",
@@ -141,15 +186,30 @@ def waldump(run: Runner, file: Path, bin_dir: str, timeout: float) -> str:
     return done.stdout
 
 
-def parse_dump(text: str) -> tuple[int | None, float | None]:
-    """Return the LSN of the last record, and the time of the last commit or abort (seconds since 1970)."""
-    record = commit = None
-    for line in text.splitlines():
-        begin = RECORD.search(line)
-        if begin is not None:
-            record = lsn_number(begin.group(1))
-        ended = ENDED.search(line)
-        if ended is not None:
-            moment = datetime.fromisoformat(ended.group(1)[:26]).replace(tzinfo=timezone.utc).timestamp()
-            commit = moment if commit is None else max(commit, moment)
-    return record, commit
+def parse_dump(text: str) -> End:
+    """Return the last record of pg_waldump's output, and its last commit or abort."""
+    records, ended = RECORD.findall(text), commits(text)
+    last = lsn_number(records[-1]) if records else None
+    return End(last, max(moment for _lsn, moment in ended), ended[-1][0]) if ended else End(last)
+
+
+def commits(text: str) -> list[tuple[int, float]]:
+    """Return LSN and time (seconds since 1970) of each commit or abort in pg_waldump's output."""
+    return [
+        (lsn_number(record[1]), datetime.fromisoformat(ended[1][:26]).replace(tzinfo=timezone.utc).timestamp())
+        for line in text.splitlines()
+        if (ended := ENDED.search(line)) and (record := RECORD.search(line))
+    ]
+
+
+def stops(text: str, target: Target) -> list[int]:
+    """Return the LSN of each record in pg_waldump's output that ends the target's transaction, or is its point."""
+    if target.type == "name":
+        wanted = re.compile(rf"desc: RESTORE_POINT {re.escape(target.value)}\Z")
+    else:
+        # WAL has no epoch.
+        xid = int(target.value) % 2**32
+        wanted = re.compile(rf"tx: +{xid}, .* desc: (COMMIT|ABORT) |desc: (COMMIT|ABORT)_PREPARED {xid}:")
+    return [
+        lsn_number(found[1]) for line in text.splitlines() if wanted.search(line) and (found := RECORD.search(line))
+    ]

@@ -10,6 +10,7 @@ reports success. Only a look at every name shows what is missing.
 from __future__ import annotations
 
 import bisect
+import math
 import re
 import typing as t
 from dataclasses import dataclass, field
@@ -67,6 +68,16 @@ class Timeline:
         return self.arrived[self.spans[-1].last] if self.spans else 0
 
     @property
+    def first_time(self) -> float:
+        """Arrival time of the first file, seconds since 1970. The timeline began then or earlier."""
+        return min(filter(None, (self.history_time, *self.arrived.values())), default=math.inf)
+
+    @property
+    def begin(self) -> int:
+        """The LSN of the fork. Earlier WAL belongs to the ancestors."""
+        return self.forks[-1].lsn if self.forks else 0
+
+    @property
     def gaps(self) -> tuple[Span, ...]:
         """The missing segments between existing ones."""
         return tuple(
@@ -122,6 +133,23 @@ class Chain:
         timeline = self.timelines.get(number)
         forks = timeline.forks if timeline is not None else ()
         return [*((fork.parent, fork.lsn) for fork in forks), (number, None)]
+
+    def writer(self, number: int, lsn: int) -> int:
+        """Return the timeline that wrote the record at ``lsn`` in the history of timeline ``number``."""
+        return next(step for step, end in self.lineage(number) if end is None or lsn < end)
+
+    def archived_late(self) -> list[int]:
+        """Return the timelines whose last segment arrived after a later timeline had begun.
+
+        A primary that returns archives its old WAL, and so does a repository that is filled again. Then the arrival
+        does not show when the timeline ended.
+        """
+        lines = self.timelines.values()
+        return [
+            line.number
+            for line in lines
+            if any(later.number > line.number and later.first_time < line.last_time for later in lines)
+        ]
 
     def reach(self, number: int, timeline: int, lsn: int) -> Reach:
         """Return how far a recovery along timeline ``number`` gets without a gap, from ``lsn`` on ``timeline``.

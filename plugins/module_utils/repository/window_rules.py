@@ -16,7 +16,7 @@ from __future__ import annotations
 import math
 import re
 import typing as t
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timezone
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
@@ -33,12 +33,13 @@ _TIME = re.compile(r"(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+
 
 @dataclass(frozen=True)
 class Target:
-    """The recovery target. ``time``: seconds since 1970."""
+    """The recovery target. ``time``: seconds since 1970. ``set``: the only backup that may be restored."""
 
     type: str
     value: str = ""
     exclusive: bool = False
     timeline: int | None = None
+    set: str | None = None
 
     @property
     def time(self) -> float:
@@ -61,6 +62,7 @@ class End:
 
     last_record: int | None = None
     commit_time: float | None = None
+    commit_lsn: int | None = None
 
 
 @dataclass(frozen=True)
@@ -126,13 +128,17 @@ class Holdings:
 
 @dataclass(frozen=True)
 class Answer:
-    """The judgement of a target. ``inside`` is None if only the WAL itself can tell."""
+    """The judgement of a target. ``inside`` is None if only the WAL itself can tell.
+
+    ``last_record``: for the newest state, the last archived record. Recovery must replay it.
+    """
 
     inside: bool | None
     reason: str
     repo: int | None = None
     set: str | None = None
     timeline: int | None = None
+    last_record: int | None = None
 
     @property
     def verdict(self) -> Verdict:
@@ -146,6 +152,7 @@ class Answer:
             "repo": self.repo,
             "set": self.set,
             "timeline": self.timeline,
+            "last_record": None if self.last_record is None else lsn_text(self.last_record),
         }
 
 
@@ -166,6 +173,8 @@ def demand_sound(target: Target) -> None:
         parse_time(target.value)
     if target.type == "lsn":
         checked_lsn(target.value)
+    if target.type == "xid" and not re.fullmatch("[0-9]+", target.value):
+        raise InputError("a restore target of type xid needs the number of a transaction", given=target.value)
 
 
 def parse_time(text: str) -> float:
@@ -309,26 +318,35 @@ def gaps(chain: Chain) -> list[dict[str, t.Any]]:
 
 
 def judge_target(target: Target, repositories: t.Sequence[tuple[Holdings, t.Sequence[Window]]]) -> Answer:
-    """Decide whether the target can be restored, and from which repository, backup and timeline.
-
-    The first repository that certainly has the target is used, else the first one where only the WAL can tell.
-    """
+    """Decide whether the target can be restored along its timeline, and from which repository and backup."""
     demand_sound(target)
-    answers = []
-    for holdings, own in repositories:
-        timeline = target.timeline or holdings.chain.newest()
-        fitting = [window for window in own if window.timeline == timeline]
-        if timeline is None or not fitting:
-            known = ", ".join(map(str, sorted({window.timeline for window in own}))) or "none"
-            repo = holdings.chain.repo
-            answers.append(Answer(False, f"repository {repo} cannot restore timeline {timeline}; possible: {known}"))
-            continue
-        answers.append(_JUDGES[target.type](target, fitting))
+    return best([_judge(target, holdings, own) for holdings, own in repositories])
+
+
+def best(answers: t.Sequence[Answer]) -> Answer:
+    """Return the first answer that certainly has the target, else the first one where only the WAL can tell.
+
+    For the newest state, the repository with the most WAL comes first.
+    """
     for wanted in (True, None):
-        for answer in answers:
-            if answer.inside is wanted:
-                return answer
+        if found := [answer for answer in answers if answer.inside is wanted]:
+            return max(found, key=lambda answer: answer.last_record or 0)
     return Answer(False, "; ".join(answer.reason for answer in answers) or "no repository could be read")
+
+
+def _judge(target: Target, holdings: Holdings, own: t.Sequence[Window]) -> Answer:
+    repo, timeline = holdings.chain.repo, target.timeline or holdings.chain.newest()
+    fitting = [window for window in own if window.timeline == timeline]
+    if not fitting:
+        known = ", ".join(map(str, sorted({window.timeline for window in own}))) or "none"
+        return Answer(False, f"repository {repo} cannot restore timeline {timeline}; possible: {known}")
+    if target.set:
+        labels = ", ".join(backup.label for window in fitting for backup in window.backups)
+        fitting = [replace(w, backups=(one,)) for w in fitting for one in w.backups if one.label == target.set]
+        if not fitting:
+            why = f"repository {repo} has no backup {target.set} that leads to timeline {timeline}; possible: {labels}"
+            return Answer(False, why)
+    return _JUDGES[target.type](target, fitting)
 
 
 def _newest_window(fitting: t.Sequence[Window]) -> Window:
@@ -353,7 +371,8 @@ def _judge_latest(target: Target, fitting: t.Sequence[Window]) -> Answer:
     if window.reach.reason:
         why = f"{window.reach.missing} is missing, so recovery would silently lose the later WAL"
         return _outside(target, fitting, why)
-    return _inside(window, window.backups[-1], f"to the end of the archive, {lsn_text(window.reach.lsn)}")
+    answer = _inside(window, window.backups[-1], f"to the end of the archive, {lsn_text(window.reach.lsn)}")
+    return replace(answer, last_record=window.exact.last_record if window.exact else None)
 
 
 def _judge_lsn(target: Target, fitting: t.Sequence[Window]) -> Answer:
@@ -394,7 +413,7 @@ def _judge_time(target: Target, fitting: t.Sequence[Window]) -> Answer:
 def _judge_inside_wal(target: Target, fitting: t.Sequence[Window]) -> Answer:
     window = _newest_window(fitting)
     why = f"only replay can show whether {target} exists; if it does not, recovery ends with an error"
-    return Answer(None, why, window.repo, None, window.timeline)
+    return Answer(None, why, window.repo, target.set, window.timeline)
 
 
 def _past(fitting: t.Sequence[Window], otherwise: str) -> str:

@@ -55,13 +55,10 @@ def test_recovery_must_reach_the_earlier_target_even_if_the_receiver_has_no_wal_
     assert "delivered.require_lsn" in end["target_lsn"]
 
 
-@pytest.mark.parametrize(("asked", "followed"), [(None, "3"), (2, "2")])
-def test_recovery_follows_the_timeline_whose_wal_was_checked(asked: int | None, followed: str) -> None:
+def test_recovery_follows_the_timeline_whose_wal_was_checked() -> None:
     """Without a primary, the cluster's timeline is unknown. The archive's newest one may be a second primary's."""
     requests = [task.get("fraiseql.resilience.pgbackrest_restore", {}) for task in tasks("restore")]
-    [timeline] = {one["timeline"] for one in requests if "timeline" in one}
-    known = {"restore": {"timeline": asked}, "window": {"target": {"timeline": 3}}, "omit": "omitted"}
-    assert jinja2.Environment().from_string(timeline).render(known) == followed
+    assert {one["timeline"] for one in requests if "timeline" in one} == {"{{ window.target.timeline }}"}
 
 
 MARK, DESCRIPTOR = "/var/lib/fraiseql-resilience/incomplete", "/etc/fraiseql-resilience/member.json"

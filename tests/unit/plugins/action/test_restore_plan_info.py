@@ -40,7 +40,7 @@ def planned(monkeypatch: pytest.MonkeyPatch, **asked: t.Any) -> dict[str, t.Any]
 def test_the_newest_state_is_restored_by_default(monkeypatch: pytest.MonkeyPatch) -> None:
     found = planned(monkeypatch)
     assert {name: found[name] for name in ("member", "type", "target", "timeline", "repo", "keep", "reuse")} == {
-        "member": "pg-a1", "type": "default", "target": "", "timeline": 3, "repo": "", "keep": True, "reuse": True,
+        "member": "pg-a1", "type": "default", "target": "", "timeline": None, "repo": "", "keep": True, "reuse": True,
     }  # fmt: skip
 
 

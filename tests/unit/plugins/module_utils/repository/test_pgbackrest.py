@@ -140,10 +140,10 @@ rmgr: XLOG        len (rec/tot):     24/    24, tx:          0, lsn: 0/05000188,
 
 
 def test_the_last_record_and_the_last_commit_are_read_from_the_wal() -> None:
-    record, commit = archive_facts.parse_dump(DUMP)
-    assert record == 0x5000188
-    assert commit == pytest.approx(1795431567.978563)
-    assert archive_facts.parse_dump("") == (None, None)
+    end = archive_facts.parse_dump(DUMP)
+    assert (end.last_record, end.commit_lsn) == (0x5000188, 0x5000158)
+    assert end.commit_time == pytest.approx(1795431567.978563)
+    assert archive_facts.parse_dump("").last_record is None
 
 
 class Repository:
@@ -245,5 +245,5 @@ def test_without_a_commit_in_a_segment_the_previous_one_is_read() -> None:
     before, last = sorted(names)[-2:]
     switch = DUMP.splitlines()[-1].replace("0/05000188", "0/FF000028")
     client = pgbackrest.Client(Repository({last: switch, before: DUMP}), "lab")
-    [end] = archive_facts.holdings(client, stanza, 1, "/bin").ends.values()
+    end = archive_facts.holdings(client, stanza, 1, "/bin").ends[16]
     assert (end.last_record, end.commit_time) == (0xFF000028, pytest.approx(1795431567.978563))
