@@ -174,11 +174,11 @@ def test_an_operation_works_or_refuses_at_once(scene: Scene, operation: str, par
         done, took = run_within(FROZEN_SECONDS - 30, scene, command)
         assert done.returncode == 0 or re.search(PARTS[part].named, errors(done)), done.stdout[-3000:]
         if reached(scene):
-            assert "Nothing was changed" not in errors(done)
+            assert "Nothing was changed" not in done.stdout + done.stderr
             return
     assert (operation, part) in MAY_REFUSE, done.stdout[-3000:]
     assert took < AT_ONCE_SECONDS
-    assert "Nothing was changed" in errors(done)
+    assert "Nothing was changed" in done.stdout + done.stderr
     for advised in following.advised_by(command, done.stdout)[-1:]:
         if "<" not in advised.command:  # a reason for a loss is not needed once the part is back
             following.follow(scene, advised.command)
