@@ -99,7 +99,7 @@ def test_no_row_is_readable_on_the_repository_hosts_disk(
 
 
 def test_the_object_store_requires_a_key_and_tls(lab: Lab) -> None:
-    """Without a key, the answer is 403. Without TLS, the request fails."""
+    """Without a key, the answer is 403. Without TLS, the request does not get as far as that answer."""
     [store] = lab.group("stores")
     ask = """
 import ssl, sys, urllib.error, urllib.request
@@ -112,7 +112,8 @@ except OSError as error:
     print(type(error).__name__)
 """
     assert lab.said(repository(lab), "python3 -c %s %s", ask, f"https://{store}:8333/") == "403"
-    assert lab.said(repository(lab), "python3 -c %s %s", ask, f"http://{store}:8333/") != "200"
+    plain = lab.said(repository(lab), "python3 -c %s %s", ask, f"http://{store}:8333/")
+    assert plain in ("400", "ConnectionResetError", "RemoteDisconnected")
 
 
 def test_check_passes_on_the_primary_and_on_the_repository_host(lab: Lab, stanza: dict[str, t.Any]) -> None:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import functools
 import os
 import pwd
-import re
 import shutil
 import subprocess
 import tempfile
@@ -69,8 +68,22 @@ def test_a_new_data_directory_leads_root_to_no_other_directory(folder: Path, scr
 
 
 @pytest.mark.attack
-def test_root_edits_no_file_that_postgresql_names() -> None:
+@pytest.mark.parametrize("question", ["SHOW hba_file", "sourceline || 's/^/#/'"])
+def test_root_edits_no_file_that_postgresql_names(folder: Path, question: str) -> None:
     """The configuration of PostgreSQL can include any file, such as one in /etc/pam.d."""
-    edits = re.compile(r"sudo (-u postgres )?sed [^|]*--in-place=")
-    found = [edit for command in typed() for edit in edits.findall(command)]
-    assert found == ["-u postgres "] * 2
+    # Exactly one command: others edit files of this machine.
+    [command] = [one for one in typed() if question in one and "--in-place" in one]
+    programs = {
+        "sudo": '[ "$1" != -u ] || exec runuser --preserve-environment --user="$2" -- "${@:3}"; exec "$@"',
+        "psql": """[[ "$*" != *sourceline* ]] || echo '1s/^/#/'; echo "$NAMED"; """,
+    }
+    for name, text in programs.items():
+        (folder / name).write_text(f"#!/bin/bash\n{text}\n")
+        (folder / name).chmod(0o755)
+    own, of_root = folder / "main/own.conf", folder.parent / "of-root/login"
+    for path in (own, of_root):
+        path.write_text("host all all all reject\n")
+        environment = {"PATH": f"{folder}:{os.environ['PATH']}", "NAMED": str(path)}
+        subprocess.run(["bash", "-c", command], cwd=folder, env=environment, check=False, capture_output=True)
+    assert own.read_text() != "host all all all reject\n", "the attack did not run"
+    assert of_root.read_text() == "host all all all reject\n"

@@ -159,8 +159,16 @@ def test_check_mode_shows_a_plan_and_runs_only_read_statements(name: str) -> Non
 @pytest.mark.parametrize("name", ["application_locked_out", "configuration_broken"])
 def test_a_server_reloads_files_of_a_killed_run(name: str) -> None:
     """Handlers of a killed run are lost, and the next run finds no changed file."""
-    [reload] = [task for task in of(name, "respond") if "pg_reload_conf()" in str(task.get("vars"))]
-    assert reload["when"] == "not ansible_check_mode"
+    reloads = [
+        task for task in of(name, "respond") if "pg_reload_conf()" in str(task.get("vars")) + str(task.get("block"))
+    ]
+    conditions = [task.get("when", "true") for task in reloads]
+    assert conditions
+    # A condition that reads the result of any task is an error here.
+    environment = jinja2.Environment(undefined=jinja2.StrictUndefined, autoescape=False)
+    assert all(
+        environment.compile_expression(one, undefined_to_none=False)(ansible_check_mode=False) for one in conditions
+    )
 
 
 @pytest.mark.parametrize(

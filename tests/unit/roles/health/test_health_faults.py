@@ -398,6 +398,9 @@ def test_a_clock_that_is_two_minutes_wrong(cluster: real.Cluster, agent: Agent, 
     peers = {name: f"http://127.0.0.1:{one.port}" for name, one in (("one", agent), ("two", standby))}
     clock = {"kind": "clock", "peers": peers, "every": 0.5}
     faked = {"LD_PRELOAD": str(FAKETIME[0]), "FAKETIME": "-120s", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+    # Otherwise, libfaketime ends each timed wait for Python's global lock at once. The agent's threads then spin, and
+    # need ten times as long.
+    faked["FAKETIME_FORCE_MONOTONIC_FIX"] = "0"
     with agent_of(settings(cluster, cluster.port, clock=clock), **faked) as skewed:
         skewed.until("/readyz", code_is(200), within=15)
         skewed.until("/healthz", lambda code, body: body["components"]["clock"]["own"] == "fail", within=5)

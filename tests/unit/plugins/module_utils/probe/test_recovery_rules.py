@@ -145,6 +145,13 @@ def test_a_switchover_is_judged_by_its_longest_delay_and_allows_no_error() -> No
     assert judged(harmed, outage_expected=False, failures_allowed=False)["verdict"] == "failed"
 
 
+def test_a_commit_without_an_answer_is_an_error_of_a_client() -> None:
+    unanswered = account([line.replace('"failed"', '"unknown"') for line in ledger_lines(gap=0.2)])
+    checks = judged(unanswered, outage_expected=False, failures_allowed=False)["checks"]
+    [check] = [one for one in checks if one["name"] == "no_client_saw_an_error"]
+    assert (check["verdict"], check["reason"]) == ("failed", "0 attempts of clients failed, 1 got no answer")
+
+
 def test_a_delay_before_the_fault_does_not_count() -> None:
     made = account(ledger_lines(gap=0.2, failed=False))
     marks = {"fault": {"monotonic_ns": 3 * SECOND}}

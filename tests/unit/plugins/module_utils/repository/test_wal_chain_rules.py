@@ -69,6 +69,13 @@ def test_the_fork_comes_from_the_new_timelines_history() -> None:
     assert (reach.missing, bool(reach.reason)) == (chain.name(2, 5), True)
 
 
+def test_the_last_segment_before_a_fork_must_be_there() -> None:
+    history = f"1\t{lsn_text(5 * MB16 + 100)}\tno recovery target specified\n"
+    files = archived(1, 1, 2, 3) | archived(2, 5, 6) | {"00000002.history": 2000}
+    reach = wal_chain_rules.walk(1, files, {2: history}).reach(2, 1, 2 * MB16)
+    assert (reach.lsn, reach.missing, reach.reason) == (4 * MB16, "000000010000000000000004", "missing")
+
+
 def test_wal_of_the_old_timeline_after_the_fork_does_not_count() -> None:
     history = f"1\t{lsn_text(3 * MB16)}\tbefore LSN\n"
     files = archived(1, 1, 2, 3, 4, 5) | archived(2, 3) | {"00000002.history": 1}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import typing as t
 from datetime import timedelta
 from pathlib import Path
@@ -47,7 +48,7 @@ class Doing:
             raise Killed
         asks = word == "asks"
         found = Outcome("failure" if asks else word, (said,) if said else (), asks, ())
-        return Result(found, 1.5, b'{"kind": "begun"}\n')
+        return Result(found, 1.5, f'{{"kind": "begun", "step": "{where}"}}\n'.encode())
 
 
 class House:
@@ -203,9 +204,8 @@ def test_the_last_checks_are_repeated_if_the_evidence_was_not_sealed(house: Hous
 
 def test_the_results_of_each_step_are_saved(house: House) -> None:
     house.on(Doing(look=["failure: it rises"]))
-    assert sorted(path.name for path in (house.bundle.path / "steps").iterdir()) == [
-        "01-look.jsonl", "02-drain.jsonl", "03-dry.jsonl",
-    ]  # fmt: skip
+    saved = {path.name: json.loads(path.read_bytes())["step"] for path in (house.bundle.path / "steps").iterdir()}
+    assert saved == {"01-look.jsonl": "look", "02-drain.jsonl": "drain", "03-dry.jsonl": "dry"}
 
 
 # Dry runs -------------------------------------------------------------------------------------------------------------

@@ -45,8 +45,15 @@ def test_each_type_of_step_has_its_required_fields() -> None:
         parsed(given, SCHEMA, "cellar_wet")
 
 
-def test_the_package_jsonschema_finds_the_same_errors() -> None:
+@pytest.mark.parametrize(
+    "wrong", [{"review_days": 0}, {"review_days": "90"}, {"severity": "sev9"}, {"steps": "none"}, {"unheard_of": 1}]
+)
+def test_the_package_jsonschema_finds_the_same_errors(wrong: dict[str, object]) -> None:
     jsonschema.Draft202012Validator.check_schema(SCHEMA)
     validator = jsonschema.Draft202012Validator(SCHEMA)
     assert validator.is_valid(document())
-    assert not validator.is_valid(document(review_days=0))
+    [name] = wrong
+    [theirs] = validator.iter_errors(document(**wrong))
+    assert name in f"{theirs.json_path} {theirs.message}"
+    with pytest.raises(InputError, match=f"{name}: "):
+        parsed(document(**wrong), SCHEMA, "cellar_wet")
