@@ -24,6 +24,8 @@ TOP = Path(__file__).resolve().parents[1]
 FOLDER = TOP / "awx"
 GENERATED = "Written by scripts/awx_project.py. Change that script instead of this file."
 PREFIX = "Resilience: "
+#: Playbooks that bring the service or its redundancy back. All others can wait for a colleague.
+URGENT: t.Final = ("configure", "failover", "rejoin", "repository_restore", "restore", "switchover")
 
 Plain = dict[str, t.Any]
 
@@ -59,6 +61,11 @@ class Job:
     variables: t.Mapping[str, t.Any] | None = None
     check: bool = False
     required: tuple[str, ...] = ()
+
+    @property
+    def urgent(self) -> bool:
+        """Whether one person may skip the approvals with a reason."""
+        return bool(self.approvals) and self.playbook in URGENT
 
     @property
     def title(self) -> str:
@@ -313,7 +320,7 @@ KEY_TYPE: t.Final = {
 def template(job: Job) -> Plain:
     cluster = () if "resilience_clusters" in job.questions else ("resilience_cluster",)
     names = (*cluster, *(("resilience_confirm",) if job.approvals else ()), *job.questions)
-    asked = survey((*names, "resilience_break_glass") if job.approvals else names, job.required)
+    asked = survey((*names, "resilience_break_glass") if job.urgent else names, job.required)
     credentials = ["Resilience: sign evidence", *(["Resilience: read approvals"] if job.approvals else [])]
     found = {
         "name": act(job),
@@ -336,7 +343,9 @@ def template(job: Job) -> Plain:
 
 def act(job: Job) -> str:
     """The name of the job template. The workflow has the short name, since people launch the workflow."""
-    return f"{job.title} (without approval)" if job.approvals else job.title
+    if not job.approvals:
+        return job.title
+    return f"{job.title} ({'without approval' if job.urgent else 'only for its workflow'})"
 
 
 def workflow(job: Job) -> Plain:

@@ -862,7 +862,7 @@ controller_templates:
           choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: failback (without approval)'
+  - name: 'Resilience: failback (only for its workflow)'
     description: 'Failback: after a lost region has returned, make its members follow again, and switch the primary back to
       it without a failed transaction.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
@@ -901,15 +901,6 @@ controller_templates:
           required: false
           type: text
           variable: resilience_accept_unheld
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
           min: 0
           max: 1024
           default: ''
@@ -984,7 +975,7 @@ controller_templates:
           choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: restore commit (without approval)'
+  - name: 'Resilience: restore commit (only for its workflow)'
     description: Remove the old data that the playbook restore kept.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
@@ -1013,15 +1004,6 @@ controller_templates:
           required: true
           type: text
           variable: resilience_confirm
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
           min: 0
           max: 1024
           default: ''
@@ -1126,7 +1108,7 @@ controller_templates:
           choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: rotate certificates (without approval)'
+  - name: 'Resilience: rotate certificates (only for its workflow)'
     description: Install new certificates, and a new certificate authority if there is one.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
@@ -1159,18 +1141,9 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: rotate passwords (without approval)'
+  - name: 'Resilience: rotate passwords (only for its workflow)'
     description: Change passwords while clients write.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
@@ -1203,18 +1176,9 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: rotate repository key (without approval)'
+  - name: 'Resilience: rotate repository key (only for its workflow)'
     description: Start to encrypt the repositories with a new key.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
@@ -1247,18 +1211,9 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: retire repository key (without approval)'
+  - name: 'Resilience: retire repository key (only for its workflow)'
     description: Delete the repositories of an earlier encryption key when they are no longer needed.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
@@ -1300,18 +1255,9 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: drill (without approval)'
+  - name: 'Resilience: drill (only for its workflow)'
     description: 'Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and
       the result is judged.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
@@ -1354,18 +1300,9 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     extra_vars:
       resilience_approval_mode: awx
-  - name: 'Resilience: drill that may lose data (without approval)'
+  - name: 'Resilience: drill that may lose data (only for its workflow)'
     description: 'Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and
       the result is judged.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
@@ -1404,15 +1341,6 @@ controller_templates:
           required: true
           type: text
           variable: resilience_scenario
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
-        - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
-          required: false
-          type: text
-          variable: resilience_break_glass
           min: 0
           max: 1024
           default: ''
@@ -1805,7 +1733,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: failback (without approval)'
+        unified_job_template: 'Resilience: failback (only for its workflow)'
         job_type: run
       - identifier: approval 1
         approval_node:
@@ -1815,7 +1743,7 @@ controller_workflows:
         success_nodes:
           - act
       - identifier: plan
-        unified_job_template: 'Resilience: failback (without approval)'
+        unified_job_template: 'Resilience: failback (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -1922,7 +1850,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: restore commit (without approval)'
+        unified_job_template: 'Resilience: restore commit (only for its workflow)'
         job_type: run
       - identifier: approval 2
         approval_node:
@@ -1939,7 +1867,7 @@ controller_workflows:
         success_nodes:
           - approval 2
       - identifier: plan
-        unified_job_template: 'Resilience: restore commit (without approval)'
+        unified_job_template: 'Resilience: restore commit (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2068,7 +1996,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: rotate certificates (without approval)'
+        unified_job_template: 'Resilience: rotate certificates (only for its workflow)'
         job_type: run
       - identifier: approval 1
         approval_node:
@@ -2078,7 +2006,7 @@ controller_workflows:
         success_nodes:
           - act
       - identifier: plan
-        unified_job_template: 'Resilience: rotate certificates (without approval)'
+        unified_job_template: 'Resilience: rotate certificates (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2111,7 +2039,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: rotate passwords (without approval)'
+        unified_job_template: 'Resilience: rotate passwords (only for its workflow)'
         job_type: run
       - identifier: approval 1
         approval_node:
@@ -2121,7 +2049,7 @@ controller_workflows:
         success_nodes:
           - act
       - identifier: plan
-        unified_job_template: 'Resilience: rotate passwords (without approval)'
+        unified_job_template: 'Resilience: rotate passwords (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2154,7 +2082,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: rotate repository key (without approval)'
+        unified_job_template: 'Resilience: rotate repository key (only for its workflow)'
         job_type: run
       - identifier: approval 1
         approval_node:
@@ -2164,7 +2092,7 @@ controller_workflows:
         success_nodes:
           - act
       - identifier: plan
-        unified_job_template: 'Resilience: rotate repository key (without approval)'
+        unified_job_template: 'Resilience: rotate repository key (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2206,7 +2134,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: retire repository key (without approval)'
+        unified_job_template: 'Resilience: retire repository key (only for its workflow)'
         job_type: run
       - identifier: approval 2
         approval_node:
@@ -2223,7 +2151,7 @@ controller_workflows:
         success_nodes:
           - approval 2
       - identifier: plan
-        unified_job_template: 'Resilience: retire repository key (without approval)'
+        unified_job_template: 'Resilience: retire repository key (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2266,7 +2194,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: drill (without approval)'
+        unified_job_template: 'Resilience: drill (only for its workflow)'
         job_type: run
       - identifier: approval 1
         approval_node:
@@ -2276,7 +2204,7 @@ controller_workflows:
         success_nodes:
           - act
       - identifier: plan
-        unified_job_template: 'Resilience: drill (without approval)'
+        unified_job_template: 'Resilience: drill (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1
@@ -2319,7 +2247,7 @@ controller_workflows:
           choices: []
     simplified_workflow_nodes:
       - identifier: act
-        unified_job_template: 'Resilience: drill that may lose data (without approval)'
+        unified_job_template: 'Resilience: drill that may lose data (only for its workflow)'
         job_type: run
       - identifier: approval 2
         approval_node:
@@ -2336,7 +2264,7 @@ controller_workflows:
         success_nodes:
           - approval 2
       - identifier: plan
-        unified_job_template: 'Resilience: drill that may lose data (without approval)'
+        unified_job_template: 'Resilience: drill that may lose data (only for its workflow)'
         job_type: check
         success_nodes:
           - approval 1

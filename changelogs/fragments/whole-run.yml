@@ -4,3 +4,12 @@ bugfixes:
     "Nothing was changed." is the last line of a failed run, and only if no task changed anything on any host. Errors of single tasks no
     longer say it.
   - site - names all missing or misplaced hosts of the inventory together, before its first change.
+security_fixes:
+  - >-
+    The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,
+    or make the control node a member. A next command that would contain a template is not shown.
+  - >-
+    approval - requests show free text of the roles' variables as an id. For ``configure`` and ``rotate_passwords``, they bind all
+    variables of all roles.
+  - awx - only job templates for emergencies ask for ``resilience_break_glass``.
+  - responder - one address can no longer delay answers with silent connections. Its evidence also hides pgBackRest's keys and curl's logins.

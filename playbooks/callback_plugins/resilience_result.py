@@ -13,6 +13,7 @@ description:
   - Fails a run in which C(--limit), C(--tags) or the inventory left no task. Ansible would report success.
   - If a run ends because Ansible cannot reach a host, names this host and the next command.
   - Ends a failed run with "Nothing was changed." if no task on any host has changed anything. Evidence does not count.
+  - Keeps a host's facts from overriding variables. Only those that Ansible gathers, C(ansible_*), become variables.
   - Ignores variables C(resilience_*) of the command line that are empty or null. AWX passes such a variable for each
     question of a survey without an answer.
 author:
@@ -30,7 +31,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, untrusted
 
 
 class CallbackModule(CallbackBase):
@@ -46,6 +47,7 @@ class CallbackModule(CallbackBase):
         self._silent: set[str] = set()
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
+        untrusted.guard_variables()
         # Ansible keeps this dictionary, and reads it for each task.
         given = load_extra_vars(playbook._loader)
         for name in [name for name, value in given.items() if name.startswith("resilience_") and value in (None, "")]:

@@ -15,7 +15,7 @@ from ansible.plugins.action.normal import ActionModule as Normal
 from ansible.plugins.loader import action_loader
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, waits
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, untrusted, waits
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of
 
 NAMES: t.Final = ("fraiseql.resilience.require", "require")
@@ -50,6 +50,11 @@ class ActionModule(Normal):
         if self._task.action not in NAMES:
             with waits.of_host(self._connection, str(variables.get("inventory_hostname", ""))):
                 answer = super().run(tmp, variables)
+            if self._task.action.endswith("cluster_info"):
+                try:
+                    untrusted.demand_own_cluster(answer, variables)
+                except RefusedError as refusal:
+                    return advice.failure(refusal, variables)
             if self._task.delegate_to and "next_shell" in answer:
                 answer.setdefault("next_host", self._task.delegate_to)
             return advice.completed(answer, variables)

@@ -71,6 +71,10 @@ SECRET: t.Final = re.compile(
 LOGIN_IN_ADDRESS: t.Final = re.compile(r"://[^/@\s]*:[^/@\s]+@")
 #: Values that need no quotes, neither in the shell nor in Ansible's ``name=value``.
 PLAIN: t.Final = re.compile(r"[A-Za-z0-9_.,:/@%+=-]+")
+#: What Ansible evaluates in a value after ``-e`` or ``-a``, whatever its quotes.
+TEMPLATE: t.Final = re.compile(r"\{[{%#]|#jinja2:")
+#: Takes the place of a command with such a value. For a shell, it is a comment.
+WITHHELD: t.Final = "# No command is shown: Ansible would run a part of a name as a template. Do not copy that name."
 LIMIT: t.Final = "--limit"
 #: Options for what a run does. An error may remove them.
 OF_THIS_RUN: t.Final = {
@@ -111,7 +115,7 @@ def completed(result: Result, variables: Mapping[str, t.Any]) -> Result:
         commands.append(playbook_command(playbook, given or {}, variables))
     if not commands:
         return result
-    command = " && ".join(commands)
+    command = WITHHELD if WITHHELD in commands else " && ".join(commands)
     return {**result, "next_command": command, "msg": f"{result['msg']}\n  {command}"}
 
 
@@ -121,6 +125,9 @@ def playbook_command(playbook: str | None, given: Mapping[str, t.Any], variables
     :param given: variables to add. ``None`` removes a variable or an option.
     :param variables: variables of the task, which name the cluster.
     """
+    # The values may be names from a host, a database or an alert.
+    if TEMPLATE.search(json.dumps(dict(given), default=str)):
+        return WITHHELD
     line = command_line()
     name = f"{COLLECTION}.{playbook.removeprefix(f'{COLLECTION}.')}" if playbook is not None else None
     own: dict[str, list[str]] = {}
@@ -147,6 +154,8 @@ def on_host(shell: str, host: str) -> str:
     """The command that runs ``shell`` as root on a host of the inventory. For the control node, ``shell`` itself."""
     if host == "localhost":
         return shell
+    if TEMPLATE.search(shell):
+        return WITHHELD
     if AWX in os.environ:
         return f"AWX: run the command {shell} on {host}"
     line = command_line()

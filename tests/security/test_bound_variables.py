@@ -14,7 +14,10 @@ import re
 import typing as t
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import is_bound
+import pytest
+import yaml
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import bound, is_bound
 
 TOP = Path(__file__).resolve().parents[2]
 PLAYBOOKS = TOP / "playbooks"
@@ -140,6 +143,40 @@ def test_every_harmless_variable_is_used() -> None:
 def test_rotations_bind_new_keys_and_authorities() -> None:
     assert is_bound("resilience_tls_ca", "rotate_certificates")
     assert is_bound("resilience_cipher_passphrase", "rotate_repository_key")
+
+
+@pytest.mark.attack
+@pytest.mark.parametrize("operation", ["configure", "rotate_passwords"])
+def test_no_variable_of_a_role_can_change_after_the_approval(operation: str) -> None:
+    """The playbook site runs under both approvals."""
+    specs = [path for path in TOP.glob("roles/*/meta/argument_specs.yml") if path.parts[-3] != "lab"]
+    mains = [yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"]["main"] for path in specs]
+    names = {name for main in mains for name in main.get("options", ())}
+    assert {name for name in names if not is_bound(name, operation)} == {"resilience_cluster"}
+
+
+@pytest.mark.attack
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("postgresql_hba_entries", [{"user": "app", "method": "ldap ldapbindpasswd=271828"}]),
+        ("postgresql_hba_entries", ["host all all all ldap ldapbindpasswd=271828"]),
+        ("postgresql_archive_also", "curl -u backup:271828 -T %p ftp://old"),
+        ("postgresql_settings", {"app.pin": "271828", "app.user": "271828"}),
+        ("postgresql_admin_pw", "x271828"),
+        ("health_checks", {"shop": {"kind": "http", "address": "https://shop/ready/271828"}}),
+        ("resilience_key_escrow", ["vault", "-token=271828", "{key_id}"]),
+    ],
+)
+def test_an_approver_reads_no_secret_in_free_text(name: str, value: t.Any) -> None:
+    told = bound({name: value}, "configure")
+    assert "271828" not in str(told)
+    assert told != bound({name: yaml.safe_load(yaml.safe_dump(value).replace("271828", "271829"))}, "configure")
+
+
+def test_an_approver_reads_amounts_and_names() -> None:
+    given = {"postgresql_settings": {"work_mem": "64MB", "jit": "off"}, "gateway_users": [{"name": "shop"}]}
+    assert bound(given, "configure") == given
 
 
 def test_all_operations_with_an_approval_are_found() -> None:

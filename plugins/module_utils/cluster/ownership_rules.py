@@ -10,6 +10,7 @@ that a role writes belongs to the operator, and a role must not touch it.
 from __future__ import annotations
 
 import re
+import shlex
 import typing as t
 from dataclasses import dataclass, field
 
@@ -149,7 +150,7 @@ def _way_out(server: Server) -> tuple[str, str]:
     if server.unused and server.name:
         return (
             "drop this cluster, which holds no data of a user",
-            f"pg_dropcluster --stop {server.name.replace('/', ' ')}",
+            shlex.join(["pg_dropcluster", "--stop", *server.name.split("/")]),
         )
     return (
         "choose hosts without a PostgreSQL cluster; or, if that cluster is to stay beside a new and empty one, name "

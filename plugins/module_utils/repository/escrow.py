@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import FORM, key_id
 
 #: Placeholder for the key ID. Without it, a command would return the same passphrase for every key.
 PLACE = "{key_id}"
@@ -53,6 +53,9 @@ def demand_escrow(escrow: t.Any) -> str | list[str]:
 
 def fetch(escrow: str | list[str], name: str, run: Runner, load: Load, timeout: float) -> Found:
     """Fetch one key. Unknown: escrow could not be read. Failed: escrow lacks the key, or returns another one."""
+    # The name comes from a host, and becomes part of a command.
+    if not FORM.fullmatch(name):
+        return Found(name, Verdict.FAILED, f"{name!r} is not a key ID, so escrow was not asked")
     given = _from_command(escrow, name, run, timeout) if isinstance(escrow, list) else _from_file(escrow, name, load)
     if isinstance(given, Found):
         return given

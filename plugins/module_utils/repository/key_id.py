@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import hashlib
+import re
 
 #: Slow on purpose: an attacker must not be able to guess a weak passphrase from its ID.
 ROUNDS = 300_000
 SALT = b"fraiseql.resilience/key-id/1"
 LENGTH = 8
+FORM = re.compile(f"[0-9a-f]{{{2 * LENGTH}}}")
 
 
 def key_id(passphrase: str) -> str:

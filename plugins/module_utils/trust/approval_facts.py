@@ -206,7 +206,7 @@ def workflow(job: str, ask: Ask) -> Workflow:
                 "this job does not belong to a running AWX workflow, so it has no approval node",
                 given=f"JOB_ID={job}, which is {running['status']}",
                 next_step="launch the workflow that contains the approval node, not the single job. If you are alone in"
-                " an emergency, launch this job again with a reason in resilience_break_glass",
+                " an emergency, give a reason in resilience_break_glass, if the job's survey asks for one",
             )
         about = ask(f"workflow_jobs/{workflow_job}/")
         nodes = ask(f"workflow_jobs/{workflow_job}/workflow_nodes/?page_size={PAGE}")

@@ -51,25 +51,40 @@ KEYS = frozenset({
     "resilience_cipher_generation", "resilience_cipher_passphrase", "resilience_cipher_passphrases_old",
     "resilience_key_escrow",
 })  # fmt: skip
+#: The variables that all roles share, for operations that apply the whole inventory.
+OF_CLUSTER = KEYS | {
+    "resilience_address", "resilience_etcd_password", "resilience_lookup_password", "resilience_monitor_password",
+    "resilience_monitor_user", "resilience_monitoring", "resilience_neighbours", "resilience_password_generation",
+    "resilience_postgresql_version", "resilience_probe_database", "resilience_probe_password", "resilience_probe_user",
+    "resilience_region", "resilience_replication_password", "resilience_replication_user", "resilience_secure_logging",
+    "resilience_severities", AUTHORITY, "resilience_tls_cert", "resilience_tls_key",
+}  # fmt: skip
 BOUND_BY_OPERATION: t.Final = {
     "retire_repository_key": KEYS,
     "rotate_certificates": frozenset({AUTHORITY, "resilience_certificate_min_days"}),
-    "rotate_passwords": frozenset({
-        "resilience_lookup_password", "resilience_monitor_password", "resilience_password_generation",
-        "resilience_probe_password", "resilience_replication_password",
-    }),
+    "configure": OF_CLUSTER,
+    "rotate_passwords": OF_CLUSTER,
     "rotate_repository_key": KEYS,
 }  # fmt: skip
 #: What these operations write depends on all variables of these roles.
 OF_ROLES: t.Final = (
-    "application_", "gateway_", "health_", "monitoring_", "patroni_", "pgbackrest_", "postgresql_", "replication_",
-    "responder_",
+    "application_", "backup_", "configuration_", "etcd_", "gateway_", "health_", "monitoring_", "observer_", "patroni_",
+    "pgbackrest_", "postgresql_", "replication_", "responder_", "tls_", "verification_",
 )  # fmt: skip
 BOUND_BEGIN_BY_OPERATION: t.Final = {"configure": OF_ROLES, "rotate_passwords": OF_ROLES}
 #: A variable, or a part of one, that holds a secret.
 SECRET = re.compile(
     r"(?:password|passphrase|secret|token|s3_key|application_environment|application_secret_files"
     r"|monitoring_receivers|monitoring_watchdog_url)$"
+)
+#: Variables with free text, which may hold a secret under any name.
+FREE_TEXT: t.Final = (*OF_ROLES, "resilience_key_escrow")
+#: In them, approvers can read amounts and switches, and plain words under keys that say what the word is.
+AMOUNT = re.compile(r"-?[0-9]{1,9}(?:\.[0-9]+)? ?(?:[kMGT]?B|[um]?s|min|h|d)?|on|off|true|false|yes|no", re.IGNORECASE)
+WORD = re.compile(r"[\w./:*,-]*")
+TELLING = re.compile(
+    r"(?:\w+_)?(?:address(?:es)?|bucket|databases?|dest|directory|endpoint|file|kind|level|member|method|mode|name"
+    r"|networks|path|region|service|type|user)"
 )
 
 #: Operations and drill scenarios that may lose data with any parameters.
@@ -195,19 +210,33 @@ def bound(variables: Mapping[str, t.Any], operation: str) -> dict[str, t.Any]:
     """
     wanted = {str(name): value for name, value in variables.items() if is_bound(str(name), operation)}
     found = {
-        name: _plain(WRITTEN[name](value) if name in WRITTEN else _without_secrets(name, value))
+        name: _plain(
+            WRITTEN[name](value) if name in WRITTEN else _without_secrets(name, value, name.startswith(FREE_TEXT))
+        )
         for name, value in wanted.items()
     }
     return {name: value for name, value in sorted(found.items()) if value not in (None, "", {}, [])}
 
 
-def _without_secrets(name: str, value: t.Any) -> t.Any:
-    """The value with the ID of each secret in it, such as the password of a user in a list."""
+def _without_secrets(name: str, value: t.Any, free: bool) -> t.Any:
+    """The value with the ID of each secret in it, such as the password of a user in a list.
+
+    :param free: the value belongs to a variable with free text.
+    """
     if SECRET.search(name):
         return _ids(value)
     if isinstance(value, Mapping):
-        return {key: _without_secrets(str(key), part) for key, part in value.items()}
-    return [_without_secrets("", part) for part in value] if isinstance(value, list | tuple) else value
+        return {key: _without_secrets(str(key), part, free) for key, part in value.items()}
+    if isinstance(value, list | tuple):
+        return [_without_secrets(name, part, free) for part in value]
+    return _id(str(value)) if free and value is not None and not _readable(name, str(value)) else value
+
+
+def _readable(name: str, text: str) -> bool:
+    if TELLING.fullmatch(name) and WORD.fullmatch(text) and "://" not in text:
+        return True
+    # A setting with a dot belongs to an application or an extension, whose secret may be a number.
+    return "." not in name and AMOUNT.fullmatch(text) is not None
 
 
 def _id(secret: t.Any) -> t.Any:

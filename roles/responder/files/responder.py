@@ -34,6 +34,7 @@ import sys
 import threading
 import time
 import typing as t
+from collections import Counter
 from pathlib import Path
 from urllib.parse import parse_qs
 
@@ -69,6 +70,8 @@ MOST_LINES, MOST_LINE_BYTES = 64, 1024
 MOST_CLIENTS = 64
 #: Seconds after which a client without a certificate is disconnected if others wait.
 STRANGER_SECONDS = 1.0
+#: While others wait, an address that has never shown a certificate keeps only so many connections.
+MOST_OF_A_STRANGER = 8
 #: Seconds after which a silent client is disconnected.
 SILENT_SECONDS = 10.0
 #: Seconds that each observer waits for the one before it to open an incident.
@@ -178,6 +181,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.request.do_handshake()
         if self.request.getpeercert():
             self.server.strangers.pop(self.request, None)
+            self.server.known.add(self.client_address[0])
         super().setup()
 
     def parse_request(self) -> bool:
@@ -283,8 +287,10 @@ class Server(http.server.ThreadingHTTPServer):
         self.address_family = socket.AF_INET6 if ":" in place[0] else socket.AF_INET
         self._tls = tls
         self._free = threading.BoundedSemaphore(MOST_CLIENTS)
-        #: Clients that have shown no certificate, with the time when they were accepted.
-        self.strangers: dict[socket.socket, float] = {}
+        #: Clients that have shown no certificate, with their address and the time when they were accepted.
+        self.strangers: dict[socket.socket, tuple[str, float]] = {}
+        #: Addresses that have shown a certificate. Alertmanager opens many connections at once.
+        self.known: set[str] = set()
         super().__init__(place, handler)
 
     def get_request(self) -> tuple[socket.socket, t.Any]:
@@ -299,15 +305,20 @@ class Server(http.server.ThreadingHTTPServer):
             raise OSError(str(error)) from error
 
     def process_request(self, request: t.Any, client_address: t.Any) -> None:
-        while not self._free.acquire(timeout=0.1):
+        patience = 0.0
+        while not self._free.acquire(timeout=patience):
             self._disconnect_strangers()
-        self.strangers[request] = time.monotonic()
+            patience = 0.1
+        self.strangers[request] = (client_address[0], time.monotonic())
         super().process_request(request, client_address)
 
     def _disconnect_strangers(self) -> None:
-        """Disconnect slow clients, which would keep alerts and acknowledgements waiting."""
-        for client, since in list(self.strangers.items()):
-            if time.monotonic() - since > STRANGER_SECONDS:
+        """Disconnect slow clients, and the oldest ones of a crowd. They would keep alerts and phones waiting."""
+        newer: Counter[str] = Counter()
+        for client, (address, since) in reversed(list(self.strangers.items())):
+            newer[address] += 1
+            crowd = address not in self.known and newer[address] > MOST_OF_A_STRANGER
+            if crowd or time.monotonic() - since > STRANGER_SECONDS:
                 with contextlib.suppress(OSError):
                     # The method of SSLSocket would also change the state that the client's thread uses.
                     socket.socket.shutdown(client, socket.SHUT_RDWR)

@@ -90,6 +90,16 @@ def test_a_workflow_can_start_the_operation(playbook: str, answers: dict[str, st
     assert can_be_launched(playbook, answers)
 
 
+def test_one_person_cannot_delete_the_last_copy_of_data() -> None:
+    alone = {
+        template["playbook"].removesuffix(".yml")
+        for template in OBJECTS["controller_templates"]
+        if "resilience_break_glass" in str(template["survey_spec"])
+    }
+    assert "failover" in alone
+    assert not alone & {"restore_commit", "retire_repository_key", "drill"}
+
+
 def test_every_question_is_asked() -> None:
     asked = {name for job in JOBS for name in job.questions}
     assert set(QUESTIONS) - asked == {"resilience_cluster", "resilience_confirm", "resilience_break_glass"}

@@ -16,8 +16,17 @@ from collections.abc import Mapping
 HIDDEN = "(removed)"
 #: What precedes a secret, and the secret itself.
 _SECRETS = (
+    # An address whose password contains a slash or an @.
+    re.compile(r"(?P<kept>\b[a-z][a-z0-9+.-]*://)[^\s/:@]+:\S+(?=@)", re.IGNORECASE),
     # An address, also one that a program quotes because it is not valid.
     re.compile(r"(?P<kept>\b[a-z][a-z0-9+.-]*:/{0,2})[^\s/@]+(?=@)", re.IGNORECASE),
+    # The login of curl and of its configuration.
+    re.compile(r"(?P<kept>(?:--(?:proxy-)?user|\s-[uU]|\buser\s*=)[\s=]*[\"']?[^\s:]+:)\S+"),
+    # pgBackRest's options, as in its configuration, its arguments or its environment. Values may contain any character.
+    re.compile(
+        r"(?P<kept>(?:cipher[_-]pass|(?:s3|azure|gcs)[_-](?:key|token|sse[_-]customer[_-]key)(?:[_-]secret)?)\s*[=:]\s*).+",
+        re.IGNORECASE,
+    ),
     re.compile(
         r"(?P<kept>(?:passw(?:or)?d|passphrase|pwd|secret|token|credential|(?:api|access|private|secret)[_-]?key)[\w.-]*[\"']?)"
         r"(?:\s*[=:]\s*(?:\"[^\"]*\"|'[^']*'|[^\s,;\"'&]+)|\s+(?:\"[^\"]*\"|'[^']*'))",

@@ -10,8 +10,14 @@ from responder_site import planted
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.response.secrets_rules import cleaned, masked
 
+OF_BACKUPS = (
+    "repo1-cipher-pass=a hunter2", "--repo2-s3-key=hunter2", "PGBACKREST_REPO2_S3_KEY_SECRET=a,hunter2",
+    "curl --user name:hunter2", "curl -u name:hunter2", 'user = "name:hunter2"', "https://app:a/hunter2@db/orders",
+    "postgresql://app:a@hunter2@db/orders",
+)  # fmt: skip
 
-@pytest.mark.parametrize("text", planted())
+
+@pytest.mark.parametrize("text", [*planted(), *OF_BACKUPS])
 def test_a_secret_is_removed(text: str) -> None:
     assert "hunter2" not in masked(f"no answer: {text}, try again").lower()
     assert "hunter2" not in str(cleaned({"a": [{"b": text}]})).lower()
