@@ -30,6 +30,7 @@ action_groups:
     - fleet
     - gameday
     - gateway_hold
+    - history_info
     - host_survey
     - incident
     - incident_channel
@@ -105,6 +106,8 @@ plugin_routing:
     gateway_hold:
       action_plugin: fraiseql.resilience.require
     host_survey:
+      action_plugin: fraiseql.resilience.require
+    history_info:
       action_plugin: fraiseql.resilience.require
     incident_copies:
       action_plugin: fraiseql.resilience.require

@@ -2,6 +2,7 @@
 # Rejoin: make every member a streaming standby of the primary again. A new or empty host is set up and restored from the repository. A
 # member that was stopped cleanly follows without more work. A member whose history diverged is rewound, or restored if a rewind is not
 # possible. WAL that only this member has is kept. A host that an earlier run did not finish is finished, even if it streams.
+# If the primary lacks commits of a newer history, the playbook refuses, unless resilience_accept_loss gives the reason to lose them.
 #
 #   ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders --check             # the plan
 #   ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders -e resilience_confirm=orders
@@ -34,6 +35,9 @@
           A member can rejoin only a cluster with exactly one primary. Found:
           {{ cluster.hazards | map(attribute='detail') | join('; ') }}
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
+
+    - name: Check that the rejoin gives up no newer history
+      ansible.builtin.include_tasks: tasks/history_checked.yml
 
     # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing.
     - name: Find new hosts whose setup is incomplete
@@ -102,7 +106,8 @@
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
-        healthy_within: "{{ resilience_rejoin_patience_seconds | default(20) }}"
+        # With the engine manual, each member has already waited for its stream.
+        healthy_within: "{{ resilience_rejoin_patience_seconds | default(20) if cluster.engine == 'patroni' else 0 }}"
       register: cluster
 
     # In check mode, the groups of these plays have no hosts.
@@ -124,9 +129,11 @@
       vars: &away
         away: "{{ returning | map('extract', hostvars) | selectattr('reached.unreachable', 'defined') | map(attribute='inventory_hostname') }}"
 
+# One at a time, so that a restore that does not help costs the data of only one standby.
 - name: Rebuild members that cannot follow the primary
   hosts: "{{ hostvars.localhost.rejoined.diverged | default([]) }}"
   gather_facts: false
+  serial: 1
   any_errors_fatal: true
   vars:
     observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
@@ -138,6 +145,16 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
+    - name: Ask the silent repositories again
+      fraiseql.resilience.history_info:
+      delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
+      register: asked_again
+      when: history.witnesses | selectattr('timeline', 'none') | length > 0 and not ansible_check_mode
+
+    - name: Store in a variable which repositories do not answer
+      ansible.builtin.set_fact:
+        silent_repositories: "{{ asked_again.witnesses | default([]) | selectattr('timeline', 'none') | map(attribute='name') }}"
+
     - name: Archive WAL to the returned repository host again
       ansible.builtin.include_tasks: tasks/repository_returned.yml
 
@@ -148,7 +165,7 @@
     - name: Wait until every member streams and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
-        repository_lost: "{{ 1 not in (repositories.results | first).repositories }}"
+        repository_lost: "{{ 1 not in (repositories.results | first).repositories or silent_repositories | length > 0 }}"
         gone: "{{ hostvars.localhost.rejoined.unreachable | union(hostvars.localhost.rejoined.refused) }}"
 
     # A lost primary may have archived its last segments to only one repository.
@@ -160,7 +177,9 @@
         refill_from: "{{ 3 - item }}"
         made_anew: true
       delegate_to: "{{ cluster.primary }}"
-      when: (repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])) == [1, 2]
+      when:
+        - silent_repositories | length == 0
+        - (repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])) == [1, 2]
       loop: [1, 2]
 
 - name: Complete the setup of new members
@@ -176,6 +195,10 @@
   tasks:
     - name: Save rows that exist only in the WAL of pg_receivewal
       ansible.builtin.include_tasks: tasks/received_rows_read.yml
+      when: not ansible_check_mode
+
+    - name: Count the rows that this run has set aside
+      ansible.builtin.include_tasks: tasks/rows_counted.yml
       when: not ansible_check_mode
 
     # The other members have rejoined by now. The advice is that of the member's own error.
@@ -211,15 +234,21 @@
       fraiseql.resilience.evidence:
         state: sealed
         report:
-          checks:
-            - name: every_member_streams
-              verdict: "{{ cluster.verdict }}"
-              reason: >-
-                {{ cluster.hazards | map(attribute='detail') | join('; ')
-                | default('every member streams from ' ~ cluster.primary ~ ', and archiving works', true) }}
-          not_tested:
-            - Whether clients noticed that members were missing
+          checks: "{{ [streams] + hostvars.localhost.set_aside_checks }}"
+          not_tested: >-
+            {{ ['Whether clients noticed that members were missing']
+               + (['Archiving, because ' ~ silent_repositories | join(' and ') ~ ' gave no answer'] if silent_repositories else [])
+               + (['Rows that only a member had which Patroni has rewound or rebuilt'] if cluster.engine == 'patroni' else []) }}
+      vars:
+        streams:
+          name: every_member_streams
+          verdict: "{{ cluster.verdict }}"
+          reason: "{{ cluster.hazards | map(attribute='detail') | join('; ') | default('every member streams from ' ~ cluster.primary, true) }}"
       when: not hostvars.localhost.resilience_evidence.joined and not ansible_check_mode
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/evidence_copies.yml
+
+    - name: Check that no acknowledged row has left the database
+      ansible.builtin.include_tasks: tasks/rows_accepted.yml
+      when: not hostvars.localhost.resilience_evidence.joined and not ansible_check_mode

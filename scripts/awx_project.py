@@ -165,6 +165,7 @@ JOBS: t.Final = (
         required=("resilience_accept_loss",),
     ),
     Job("rejoin", approvals=1),
+    Job("rejoin", ("resilience_accept_loss",), approvals=2, name="rejoin that may lose data"),
     Job("failback", ("resilience_accept_unheld",), approvals=1),
     Job("restore", ("resilience_restore_type", "resilience_restore_target"), approvals=2),
     Job("restore_commit", approvals=2),

@@ -862,6 +862,59 @@ controller_templates:
           choices: []
     extra_vars:
       resilience_approval_mode: awx
+  - name: 'Resilience: rejoin that may lose data (without approval)'
+    description: 'Rejoin: make every member a streaming standby of the primary again.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    project: '{{ resilience_awx_project }}'
+    inventory: '{{ resilience_awx_inventory }}'
+    playbook: rejoin.yml
+    job_type: run
+    execution_environment: Resilience
+    credentials: '{{ resilience_awx_credentials + [''Resilience: sign evidence'', ''Resilience: read approvals''] }}'
+    ask_job_type_on_launch: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may data be lost?
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Reason to act without an approval
+          question_description: Only in an emergency, if you are alone. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_break_glass
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    extra_vars:
+      resilience_approval_mode: awx
   - name: 'Resilience: failback (only for its workflow)'
     description: 'Failback: after a lost region has returned, make its members follow again, and switch the primary back to
       it without a failed transaction.'
@@ -1691,6 +1744,65 @@ controller_workflows:
           - act
       - identifier: plan
         unified_job_template: 'Resilience: rejoin (without approval)'
+        job_type: check
+        success_nodes:
+          - approval 1
+  - name: 'Resilience: rejoin that may lose data'
+    description: 'Rejoin: make every member a streaming standby of the primary again.'
+    organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
+    allow_simultaneous: true
+    survey_enabled: true
+    survey_spec:
+      name: ''
+      description: ''
+      spec:
+        - question_name: Cluster
+          question_description: The name of the cluster in the inventory
+          required: true
+          type: text
+          variable: resilience_cluster
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Repeat the cluster's name
+          question_description: Confirms that this cluster may change
+          required: true
+          type: text
+          variable: resilience_confirm
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+        - question_name: Why may data be lost?
+          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          required: false
+          type: text
+          variable: resilience_accept_loss
+          min: 0
+          max: 1024
+          default: ''
+          choices: []
+    simplified_workflow_nodes:
+      - identifier: act
+        unified_job_template: 'Resilience: rejoin that may lose data (without approval)'
+        job_type: run
+      - identifier: approval 2
+        approval_node:
+          name: 'Resilience: rejoin that may lose data: approval 2'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - act
+      - identifier: approval 1
+        approval_node:
+          name: 'Resilience: rejoin that may lose data: approval 1'
+          description: Read the plan in the output of the first job. The one who launched the workflow cannot approve it
+          timeout: 3600
+        success_nodes:
+          - approval 2
+      - identifier: plan
+        unified_job_template: 'Resilience: rejoin that may lose data (without approval)'
         job_type: check
         success_nodes:
           - approval 1

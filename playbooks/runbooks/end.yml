@@ -27,12 +27,14 @@
         state: sealed
         operation: respond
         report:
-          checks:
-            - name: "{{ runbook }}_done"
-              verdict: "{{ 'passed' if left_out | length == 0 else 'failed' }}"
-              reason: "{{ told }}"
+          checks: "{{ [done] + hostvars.localhost.set_aside_checks | default([]) }}"
           not_tested: >-
             {{ ["Whether clients are served. The runbook's verify.yml checks this"] + left_untested | default([]) }}
+      vars:
+        done:
+          name: "{{ runbook }}_done"
+          verdict: "{{ 'passed' if left_out | length == 0 else 'failed' }}"
+          reason: "{{ told }}"
       # The observer records which approvals are spent.
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
@@ -47,3 +49,6 @@
         next_step: correct the errors of these hosts, which are shown above, then run this command again
         next_variables: {}
         changed: true
+
+    - name: Check that no acknowledged row has left the database
+      ansible.builtin.include_tasks: ../tasks/rows_accepted.yml

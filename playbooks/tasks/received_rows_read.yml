@@ -1,9 +1,11 @@
 ---
-# Included on the observer after a rejoin. Needs: returning. Registers: only_received.
+# Included on the observer after a rejoin. Needs: returning, history_unasked. Registers: only_received.
 #
 # A member that has its data keeps these rows itself. Where its disks are lost, only pg_receivewal's WAL proves them.
 - name: received_rows_read | Save rows that exist only in the WAL of pg_receivewal
-  when: built | length > 0 and 'resilience_repositories_' ~ resilience_cluster in groups
+  when:
+    - built | length > 0
+    - groups['resilience_repositories_' ~ resilience_cluster] | default([]) | difference(history_unasked) | length > 0
   vars:
     built: "{{ returning | map('extract', hostvars) | selectattr('back.method', 'defined') | selectattr('back.method', '==', 'build') }}"
   block:

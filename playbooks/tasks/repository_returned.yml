@@ -1,5 +1,5 @@
 ---
-# Included on the observer after a rejoin. Needs: cluster. Registers: repositories, cluster.
+# Included on the observer after a rejoin. Needs: cluster. Registers: repositories, cluster, repaired.
 - name: repository_returned | Copy missing WAL to the returned repository
   fraiseql.resilience.pgbackrest_repository:
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
@@ -17,17 +17,18 @@
 - name: repository_returned | Check whether pg_receivewal streams
   fraiseql.resilience.cluster_info:
     healthy_within: "{{ resilience_rejoin_patience_seconds | default(20) }}"
+    counted: [receiver_away, no_primary]
   register: cluster
   when: not ansible_check_mode
 
-# pg_receivewal leaves an abandoned timeline by itself. In the other cases, an operator must decide which timeline counts, and this run
-# is that decision.
+# pg_receivewal leaves an abandoned timeline by itself. If it has a newer one, a person has accepted its loss by now.
 - name: repository_returned | Repair pg_receivewal if it does not stream
   fraiseql.resilience.received_wal:
     state: repaired
   delegate_to: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
   # If the repository host is lost, the next run repairs pg_receivewal.
   ignore_unreachable: true
+  register: repaired
   when: >-
     not ansible_check_mode and 'resilience_repositories_' ~ resilience_cluster in groups
     and cluster.hazards | selectattr('code', '==', 'receiver_away') | length > 0

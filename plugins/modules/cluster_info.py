@@ -91,7 +91,8 @@ timeline:
 members:
   description: >-
     State of each member, with name, region, standing (primary, standby, stalled, starting, refused, unseen), reason,
-    reading_seconds, ssh_answers, version, system_id, timeline, written_lsn, replayed_lsn, replay_paused,
+    reading_seconds, ssh_answers, version, system_id, timeline, archived_timeline,
+    written_lsn, replayed_lsn, replay_paused,
     replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, weakened,
     logical_slots, lag_bytes.
   returned: success

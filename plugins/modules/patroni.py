@@ -93,8 +93,13 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import clock
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    RefusedError,
+    ResilienceError,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import obstacle
 
 #: Seconds between two readings of the configuration.
 INTERVAL = 0.2
@@ -128,10 +133,24 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         patroni.pause(scope, given["timeout"], run=run, config=config)
         return {"changed": True}
     if state == "reinitialized":
+        demand_curable(member)
         api.change("reinitialize", "POST", {"force": True}, given["timeout"])
     else:
         api.change("restart", "POST", {}, given["timeout"])
     return {"changed": True}
+
+
+def demand_curable(member: dict[str, t.Any]) -> None:
+    """:raises RefusedError: the member's log shows a cause that new data would not remove."""
+    # Without a logging collector, PostgreSQL writes into Patroni's journal.
+    journal = ["journalctl", f"--unit={member['unit']}", "--since=-1min", "--output=cat"]
+    found = obstacle(run(journal, timeout=10, check=False).stdout)
+    if found.lasts and not found.of_data:
+        raise RefusedError(
+            f"{member['name']} does not stream, and a rebuild would not help: {found.reason}",
+            next_step=f"correct this cause on {member['name']}, then run the playbook rejoin",
+            next_playbook="detect",
+        )
 
 
 def configure(api: patroni.Api, wanted: dict[str, t.Any], timeout: float, check_mode: bool) -> dict[str, t.Any]:

@@ -164,7 +164,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, restore
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    armed,
+    restore,
+    standby_backup,
+    upstream,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
 REQUEST = ("type", "target", "exclusive", "timeline", "repo", "set", "delta", "keep", "reuse")
@@ -177,6 +182,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         removed = restore.commit(place, check_mode=check_mode)
         return {"changed": bool(removed), "removed": removed}
     request = restore.Request(**{name: given[name] for name in REQUEST})
+    if request.type == "standby" and request.set is None and request.repo is None:
+        request = standby_backup.chosen(member, request, upstream.find(member, run=run), run=run)
     client = Client(run, member["stanza"], user=member["os_user"])
     if check_mode:
         return {"changed": True, **restore.plan(place, request, client, run)}

@@ -16,8 +16,10 @@ description:
   - Runs on a member that was away. Compares the history of its data with the history of the primary, and makes the
     member a streaming standby with as little change as possible.
   - If the primary has all WAL of this member, the module only starts PostgreSQL. If this member has WAL that the
-    primary lacks, the module keeps a copy of that WAL and runs C(pg_rewind). If that fails, or an earlier run was
-    interrupted, the module restores the newest backup over the data.
+    primary lacks, the module keeps a copy of that WAL and runs C(pg_rewind). If that fails because of the data,
+    or an earlier run was interrupted, the module restores the newest backup of the primary's history over the data.
+  - If the member cannot stream for another reason, the module fails at once with the reason from PostgreSQL's log.
+  - The module refuses a member with commits on a timeline that the primary never was on, unless O(accept_loss) is set.
   - While the data change, the member's systemd unit is masked. The member never starts as a primary.
   - The module does not change a host without PostgreSQL or without data. Role P(fraiseql.resilience.replication#role)
     sets up such a host.
@@ -40,6 +42,16 @@ options:
         read the rows, the module starts PostgreSQL read-only and without network.
     type: bool
     default: true
+  accept_loss:
+    description: Why the commits of a member with a history of its own may leave the database.
+    type: str
+  restore:
+    description:
+      - When the module restores the member. V(deferred) ends before a restore, and returns RV(deferred). V(now) tries
+        no gentler method. With both, a playbook restores one member after the other.
+    type: str
+    choices: [if_needed, deferred, now]
+    default: if_needed
   stop_timeout:
     description: Seconds that PostgreSQL may take to stop before it is killed.
     type: float
@@ -54,8 +66,7 @@ options:
     default: 86400
   follow_timeout:
     description: >-
-      Seconds to wait at most until the member streams. After that, the module restores the member, or fails if it
-      already did.
+      Seconds to wait at most until the member streams. The time does not count while its replay advances.
     type: float
     default: 120
   descriptor:
@@ -104,6 +115,22 @@ kept_rows:
   description: Number of new and updated rows of these transactions that were kept.
   returned: success outside check mode
   type: int
+kept_changes:
+  description: Whether a transaction in that WAL may have changed data. Deleted rows and definitions count, too.
+  returned: success outside check mode
+  type: bool
+timeline:
+  description: The timeline that the member was on.
+  returned: if WAL was kept
+  type: int
+waited:
+  description: Whether the member was a primary whose commits waited for a synchronous standby.
+  returned: if WAL was kept
+  type: bool
+deferred:
+  description: Whether the member still needs a restore.
+  returned: success outside check mode
+  type: bool
 tried:
   description: Methods that failed before, each with the reason.
   returned: success outside check mode
@@ -119,7 +146,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, rejoin
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, rejoin, upstream
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Decision, Method
 
 
@@ -127,14 +154,19 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if not Path(given["descriptor"]).exists():
         return {"changed": False, **Decision(Method.BUILD, "this host is not a member yet").as_dict()}
     member = armed.member(given["descriptor"])
-    primary = rejoin.Primary.of(member, given["primary"], given["user"], run)
-    decision = rejoin.plan(member, primary)
+    primary = upstream.Primary.of(member, given["primary"], given["user"], run=run)
+    decision = rejoin.plan(member, primary, accept_loss=bool(given["accept_loss"]))
     if decision.method in (Method.BUILD, Method.NONE):
         return {"changed": False, **decision.as_dict()}
+    if given["restore"] == "now":
+        # The run that deferred the restore has saved the member's own rows.
+        decision = Decision(Method.RESTORE, decision.reason)
     if check_mode:
         return {"changed": decision.method is not Method.WAIT, **decision.as_dict()}
     timeouts = {name: given[f"{name}_timeout"] for name in ("stop", "rewind", "restore", "follow")}
-    done = rejoin.act(member, primary, decision, timeouts, keep=given["keep_diverged"])
+    done = rejoin.act(
+        member, primary, decision, timeouts, keep=given["keep_diverged"], defer=given["restore"] == "deferred"
+    )
     return {"changed": done["method"] != Method.WAIT.value, **decision.as_dict(), **done}
 
 
@@ -145,6 +177,8 @@ def main() -> None:
             "primary": {"type": "str", "required": True},
             "user": {"type": "str", "default": "resilience_replicator"},
             "keep_diverged": {"type": "bool", "default": True},
+            "accept_loss": {"type": "str"},
+            "restore": {"type": "str", "choices": ["if_needed", "deferred", "now"], "default": "if_needed"},
             "stop_timeout": {"type": "float", "default": 60},
             "rewind_timeout": {"type": "float", "default": 3600},
             "restore_timeout": {"type": "float", "default": 86400},

@@ -143,7 +143,7 @@ def set_aside(host: Host) -> None:
 
 
 def diverged_kept(host: Host) -> None:
-    written = types.SimpleNamespace(transactions=0, committed={})
+    written = diverged.Written()
     with (
         mock.patch.object(
             diverged.controldata_facts, "read", lambda *_a, **_k: types.SimpleNamespace(wal_segment_bytes=16)

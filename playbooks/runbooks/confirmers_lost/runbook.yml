@@ -109,7 +109,8 @@ steps:
     title: May commits continue without a synchronous standby?
     text: >-
       Only if no standby can return soon. New commits are then lost if the primary is lost. The service's owner and
-      the head of operations must both agree. Blocked commits lose nothing.
+      the head of operations must both agree. Blocked commits lose nothing. Never do this if the step before has found a newer timeline:
+      then this primary was replaced, and the runbook split_brain applies.
     phase: investigation
     seconds: 300
     branches:

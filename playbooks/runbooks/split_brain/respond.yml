@@ -3,6 +3,8 @@
 # becomes a standby. Its timeline is newer than the primary's, and a restore by hand would follow the newest timeline in the archive. So
 # the primary first switches over once, while clients wait, and this begins an even newer timeline.
 #
+# If a primary that a failover has replaced runs alone, resilience_lost_primary fences it, and the member with the newest history starts.
+#
 #   ansible-playbook fraiseql.resilience.runbooks.split_brain.respond -e resilience_cluster=orders --check      # the plan
 #   ansible-playbook fraiseql.resilience.runbooks.split_brain.respond -e resilience_cluster=orders -e resilience_confirm=orders
 #   … -e resilience_lost_primary=pg-b1      fence this primary, if the playbook cannot decide
@@ -33,6 +35,8 @@
     # although no standby follows it.
     alone: "{{ giving_way | selectattr('synchronous_standby_names', '==', '') | map(attribute='name') }}"
     unproven: "{{ primaries | length > 1 and not given_up and alone | length > 0 }}"
+    replaced: "{{ split.primary == given_up and (history_problem | default({})).replaced | default(false) }}"
+    fenced: "{{ giving_way if primaries | length > 1 or replaced else [] }}"
     unheld: >-
       {{ (groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort)[1:] }}
   tasks:
@@ -59,10 +63,17 @@
           no client writes to it. If both change, first stop the applications that write to one of them. Then run this command again with
           -e resilience_lost_primary=<member> to fence the primary without clients. The run saves the rows that only this primary has
 
+    - name: Check whether the only primary was replaced
+      ansible.builtin.include_tasks: ../../tasks/history_read.yml
+      vars:
+        cluster: "{{ split }}"
+      when: split.primary == given_up
+
     - name: Show the plan to end the split brain
       ansible.builtin.debug:
         msg: >-
-          {{ staying | join ~ ' would stay, and ' ~ giving_way | map(attribute='name') | join(' and ') ~ ' would be fenced and follow it'
+          {{ given_up ~ ' would be fenced, and the member with the newest history would become primary again' if replaced
+             else staying | join ~ ' would stay, and ' ~ giving_way | map(attribute='name') | join(' and ') ~ ' would be fenced and follow it'
              if primaries | length > 1 else primaries | map(attribute='name') | join | default('no member', true)
              ~ ' accepts writes; no member would be fenced, and members that do not follow the primary would rejoin' }}{{
           '; if the primary must move, clients of ' ~ unheld | join(', ') ~ ' may see errors (resilience_accept_unheld)' if unheld else '' }}
@@ -74,13 +85,23 @@
 
     - name: Fence the second primary
       ansible.builtin.include_tasks: tasks/fenced.yml
-      loop: "{{ giving_way if primaries | length > 1 else [] }}"
+      loop: "{{ fenced }}"
       loop_control:
         loop_var: other
         label: "{{ other.name }}"
 
+    - name: Start the member with the newest history if no primary is left
+      ansible.builtin.include_tasks: tasks/newest_started.yml
+      when: primaries | length == fenced | length and split.engine == 'manual'
+
     - name: Check that the cluster has one primary
       ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+
+    # The next step would give this primary the highest timeline number.
+    - name: Check that the primary that stays lacks no commits
+      ansible.builtin.include_tasks: ../../tasks/history_checked.yml
+      vars:
+        given_way: "{{ (giving_way | map(attribute='name')) + [given_up] }}"
 
     - name: Switch over if the archive has a newer timeline than the primary
       ansible.builtin.include_tasks: tasks/timeline_renewed.yml
@@ -88,32 +109,6 @@
 - name: Rejoin the fenced primary as a standby
   ansible.builtin.import_playbook: ../../rejoin.yml
   when: not ansible_check_mode
-
-- name: Report the saved rows that only the fenced primary had
-  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
-  gather_facts: false
-  vars:
-    kept: >-
-      {%- set found = [] -%}
-      {%- for host in returning | default([]) if hostvars[host].back.kept | default(none) is not none -%}
-      {%- set back = hostvars[host].back -%}
-      {%- set _ = found.append({'member': host, 'folder': back.kept, 'transactions': back.kept_transactions, 'rows': back.kept_rows}) -%}
-      {%- endfor -%}
-      {{ found }}
-  tasks:
-    - name: Record the folders with rows that only the fenced primary had
-      fraiseql.resilience.evidence:
-        state: added
-        name: kept.json
-        content: "{{ kept }}"
-      when: kept | length > 0
-
-    - name: Show where the rows of the fenced primary are saved
-      ansible.builtin.debug:
-        msg: "{{ item.rows }} rows of {{ item.transactions }} transactions that only {{ item.member }} had are in {{ item.folder }} on that host"
-      loop: "{{ kept }}"
-      loop_control:
-        label: "{{ item.member }}"
 
 - name: Check the runbook's result and sign its evidence
   ansible.builtin.import_playbook: ../end.yml

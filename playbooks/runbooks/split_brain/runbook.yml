@@ -19,10 +19,16 @@ detection:
       means: Members that report to be primary
     - promql: resilience_postgresql_timeline
       means: The member that was promoted last; it may still be the right primary
-  components: [primaries, heartbeat_seen, slots, replication, archiving]
+  components: [primaries, heartbeat_seen, slots, replication, archiving, postgresql, sessions]
   signs:
-    - {hazard: two_primaries, weight: 5}
-    - {component: primaries, at: observer, is: [fail], weight: 3}
+    - any:
+        - {hazard: two_primaries}
+        - {hazard: primary_replaced}
+      weight: 10
+    - any:
+        - {component: primaries, at: observer, is: [fail]}
+        - {hazard: primary_replaced}
+      weight: 6
 preconditions:
   - While two members report to be primary, the gateway refuses new sessions. Existing sessions continue.
   - Clients write only through the gateway. Otherwise, other writes are known only from the data that the fenced member keeps.
@@ -99,7 +105,8 @@ steps:
       standby follows. If it is not empty, this member could confirm no commit, and it gives way. If it is empty, this member could confirm
       commits alone. That is so with the protection async, and also with any other protection if the member is alone in its region. Then the
       member gives way whose WAL position has not grown, and step 6 needs its name: add -e resilience_lost_primary=$FENCED. Do not go by the
-      timeline: the newer one is right after a failover, and wrong after a promotion by mistake.
+      timeline: the newer one is right after a failover, and wrong after a promotion by mistake. If a primary that a failover has replaced runs
+      alone, it gives way, and step 6 starts the member with the newest history.
     phase: investigation
     seconds: 300
     branches:

@@ -1,22 +1,14 @@
 ---
-# Included on a member whose history diverged. Restores it from the repository, and keeps its own rows.
-- name: engine_manual | rebuilt | Stop PostgreSQL on the diverged member
-  fraiseql.resilience.fencing:
-    member: "{{ inventory_hostname }}"
-    method: host
+# Included on a member that does not stream. Restores it if its data are the cause. Its own rows are saved already. Needs: observer, back.
+- name: engine_manual | rebuilt | Show why the member needs a restore
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }} is restored: {{ back.tried | last | default(back.reason) }}"
+  when: back.deferred | default(false)
 
-- name: engine_manual | rebuilt | Restore the diverged member, and keep its old data directory
-  fraiseql.resilience.pgbackrest_restore:
-    type: standby
-    keep: "{{ resilience_rejoin_keep | default(true) | bool }}"
-    delta: "{{ not resilience_rejoin_keep | default(true) | bool }}"
-
-- name: engine_manual | rebuilt | Allow PostgreSQL to start on the member
-  fraiseql.resilience.fencing:
-    member: "{{ inventory_hostname }}"
-    method: host
-    state: unfenced
-
-- name: engine_manual | rebuilt | Start PostgreSQL on the member as a standby
-  fraiseql.resilience.demotion:
-    state: standby
+- name: engine_manual | rebuilt | Restore the member, and wait until it streams
+  fraiseql.resilience.rejoin:
+    primary: "{{ hostvars[observer].cluster.primary }}"
+    user: "{{ resilience_replication_user | default(omit) }}"
+    accept_loss: "{{ hostvars[observer].resilience_accept_loss | default(omit, true) }}"
+    restore: now
+  when: back.deferred | default(false)

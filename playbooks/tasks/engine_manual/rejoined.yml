@@ -6,6 +6,9 @@
     primary: "{{ hostvars[observer].cluster.primary }}"
     user: "{{ resilience_replication_user | default(omit) }}"
     keep_diverged: "{{ resilience_rejoin_keep | default(true) | bool }}"
+    accept_loss: "{{ hostvars[observer].resilience_accept_loss | default(omit, true) }}"
+    # A later play restores one member after the other. A new host is no standby yet.
+    restore: "{{ 'if_needed' if new_host else 'deferred' }}"
   register: back
   changed_when: back is changed and not ansible_check_mode
 
@@ -17,6 +20,16 @@
 - name: engine_manual | rejoined | End the rejoin here in check mode
   ansible.builtin.meta: end_play
   when: ansible_check_mode
+
+# The run may fail before it judges these rows.
+- name: engine_manual | rejoined | Show the rows that only this member had
+  ansible.builtin.debug:
+    msg: "{{ back.kept_rows }} rows of {{ back.kept_transactions }} transactions that only {{ inventory_hostname }} had are in {{ back.kept }}"
+  when: back.kept_transactions | default(0) > 0 and back.kept is not none
+
+- name: engine_manual | rejoined | Leave a member that needs a restore to a later play
+  ansible.builtin.meta: end_host
+  when: back.deferred | default(false)
 
 - name: engine_manual | rejoined | Allow PostgreSQL to start on the member
   fraiseql.resilience.fencing:

@@ -48,6 +48,9 @@ SELECT json_build_object(
                              (SELECT max(('x' || substr(name, 1, 8))::bit(32)::int) FROM pg_ls_waldir()
                                WHERE name ~ '^[0-9A-F]{24}$')))
       ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int END,
+  'archived_timeline', CASE WHEN in_recovery THEN
+      (SELECT max(('x' || substr(name, 1, 8))::bit(32)::int) FROM pg_ls_waldir()
+        WHERE name ~ '^[0-9A-F]{8}[.]history$') END,
   'written_lsn', CASE WHEN in_recovery
       THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_flush_lsn() END,
   'replayed_lsn', CASE WHEN in_recovery THEN pg_last_wal_replay_lsn() END,

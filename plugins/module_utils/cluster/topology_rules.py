@@ -17,6 +17,7 @@ ARCHIVE_PUSH = "archive-push"
 #: The playbook that repairs a hazard, by the hazard's code. ``rejoin`` repairs all others.
 REPAIRED_BY = {
     "two_primaries": "runbooks.split_brain.respond",
+    "primary_replaced": "runbooks.split_brain.respond",
     "no_primary": "failover",
     "replay_paused": "runbooks.replay_paused.respond",
     "archiver_failing": "runbooks.archiving_fails.respond",
@@ -51,6 +52,8 @@ class Member(t.NamedTuple):
     version: int | None = None
     system_id: str | None = None
     timeline: int | None = None
+    #: Standby: the newest timeline that it has found in the archive, also one that it cannot follow.
+    archived_timeline: int | None = None
     #: Primary: flushed. Standby: received.
     written_lsn: str | None = None
     replayed_lsn: str | None = None
@@ -106,6 +109,9 @@ def hazards(members: t.Sequence[Member], receivers: t.Mapping[str, str] | None =
     """
     found = [*_of_cluster(members)]
     primary = sole_primary(members)
+    if primary is not None and (replaced := _replaced(primary, members)):
+        # Its missing standbys are a consequence, and their repair would give up the newest history.
+        return [replaced, *found]
     if primary is not None:
         found += [*_of_primary(primary), *_of_receivers(primary, receivers or {})]
         for member in members:
@@ -155,6 +161,18 @@ def _of_cluster(members: t.Sequence[Member]) -> t.Iterator[Hazard]:
     if len(ids) > 1:
         names = ", ".join(sorted(ids.values()))
         yield Hazard("system_id_mismatch", Verdict.FAILED, f"these members belong to different clusters: {names}")
+
+
+def _replaced(primary: Member, members: t.Sequence[Member]) -> Hazard | None:
+    newer = [one for one in members if primary.timeline and (one.timeline or 0) > primary.timeline]
+    if not newer:
+        return None
+    holders = ", ".join(f"{one.name} has timeline {one.timeline}" for one in newer)
+    return Hazard(
+        "primary_replaced", Verdict.FAILED,
+        f"{primary.name} runs as primary on timeline {primary.timeline}, but {holders}: another member has replaced"
+        f" {primary.name}, or was promoted by mistake", primary.name,
+    )  # fmt: skip
 
 
 def _of_primary(primary: Member) -> t.Iterator[Hazard]:

@@ -38,6 +38,7 @@ BURNS = ((14.4, SEV1), (6.0, SEV2), (1.0, SEV3))
 #: Hazards and components with a severity of their own. All others are sev3.
 _HAZARDS = {
     "two_primaries": (SEV1, "writes to one of the two primaries will be lost"),
+    "primary_replaced": (SEV1, "clients read old data, and the newest commits are at risk"),
     "no_primary": (SEV1, "clients cannot write"),
     "no_synchronous_standby": (SEV1, "commits are blocked, and only the primary has their data"),
     "system_id_mismatch": (SEV1, "members hold different data"),

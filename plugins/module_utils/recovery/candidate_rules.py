@@ -139,6 +139,8 @@ def failover(
     newest = max((member["timeline"] for member in able), default=0)
     rejected = {member["name"]: reason for member in others if (reason := _cannot_inherit(member, newest))}
     plan = _with_loss(_choose(gone, others, rejected, wanted), others)
+    if not accept_loss:
+        _demand_newest(plan, members)
     if lost_region is not None:
         return _without_region(plan, lost_region, others, accept_loss)
     if rpo_seconds is not None and not accept_loss and _loses_more(plan, rpo_seconds):
@@ -152,6 +154,22 @@ def failover(
             **_without_loss(_named(others, str(plan.held_by)), rejected),
         )
     return plan
+
+
+def _demand_newest(plan: Plan, members: list[Seen]) -> None:
+    """A standby without a primary reads the archive, so it knows a newer timeline even if it cannot follow it."""
+    known = {one["name"]: max(one["timeline"] or 0, one.get("archived_timeline") or 0) for one in members}
+    newest = max(known.values())
+    if newest > plan.timeline:
+        raise RefusedError(
+            f"{plan.candidate} is on timeline {plan.timeline}, so its promotion would lose all commits of timeline"
+            f" {newest}",
+            given=", ".join(f"{name} knows timeline {newest}" for name in sorted(known) if known[name] == newest),
+            next_step=f"start or repair a member of timeline {newest}, then run this command again. If there is none,"
+            " the playbook restore gets that timeline from the archive. If it began with a promotion by mistake, give"
+            " it up with -e resilience_accept_loss=<reason>",
+            next_variables={},
+        )
 
 
 def _primaries(members: list[Seen]) -> list[str]:

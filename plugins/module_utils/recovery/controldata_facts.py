@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import re
 import typing as t
 from dataclasses import dataclass
@@ -98,6 +99,15 @@ def own_history(member: t.Mapping[str, t.Any], timeline: int) -> list[TimelineSw
         return parse_history(path.read_text(encoding="utf-8"))
     except OSError as error:
         raise UnknownError(f"{member['name']} cannot read its timeline history: {error.strerror}: {path}") from error
+
+
+def written_timeline(member: t.Mapping[str, t.Any]) -> int:
+    """The timeline of the last written segment; 0 without one. A standby's control file may not have it yet."""
+    written = []
+    for path in (Path(member["data_dir"]) / "pg_wal").glob("[0-9A-F]" * 24):
+        with contextlib.suppress(FileNotFoundError):  # A running server renames old segments.
+            written.append((path.stat().st_mtime_ns, path.name))
+    return int(max(written)[1][:8], 16) if written else 0
 
 
 def segments_since(member: t.Mapping[str, t.Any], lsn: str, segment_bytes: int) -> list[Path]:

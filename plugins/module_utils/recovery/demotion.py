@@ -117,12 +117,17 @@ def forget_target(data_dir: Path) -> bool:
     return True
 
 
-def _start(server: LocalServer, member: t.Mapping[str, t.Any], timeout: float) -> None:
+def prepare(member: t.Mapping[str, t.Any]) -> None:
+    """Let a stopped member start as nothing but a standby."""
     forget_target(Path(member["data_dir"]))
     # An earlier operation left these files to be continued. That ends here.
     owned_files.remove(UNPROTECTED)
     owned_files.remove(Path(armed.DEMOTION.state_file))
     owned_files.write(Path(member["data_dir"]) / "standby.signal", durable=False)
+
+
+def _start(server: LocalServer, member: t.Mapping[str, t.Any], timeout: float) -> None:
+    prepare(member)
     try:
         server.run(["systemctl", "start", member["unit"]], timeout=timeout)
         # The server may refuse connections at first. Its first answer is final.

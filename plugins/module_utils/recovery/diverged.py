@@ -79,11 +79,15 @@ NO_OWNER = f"DROP OWNED BY {OWNER}; DROP ROLE {OWNER};\n"
 
 
 class Kept(t.NamedTuple):
-    """The folder with ``wal`` and ``rows.jsonl``, and the numbers from ``diverged.json`` in it."""
+    """The folder with ``wal`` and ``rows.jsonl``, and the numbers from ``diverged.json`` in it.
+
+    ``changes``: whether a transaction there may have changed data. ``rows`` counts no deletions and no definitions.
+    """
 
     folder: str
     transactions: int
     rows: int
+    changes: bool
 
 
 def segments(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> list[Path]:
@@ -130,6 +134,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
         for path in own:
             shutil.copy2(path, unfinished / "wal" / path.name)
     written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
+    changes = _changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
     rows, tables = read_rows(member, written, run=run) if written.transactions else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
@@ -145,7 +150,26 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
     owned_files.write(unfinished / "diverged.json", json.dumps(about, indent=2) + "\n")
     with owned_files.as_owner(folder):
         unfinished.rename(folder)
-    return Kept(str(folder), written.transactions, len(rows))
+    return Kept(str(folder), written.transactions, len(rows), changes)
+
+
+def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> int | None:
+    """The number of transactions after ``fork_lsn`` that changed data; None if the member's WAL cannot tell."""
+    control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
+    if control is None or fork_lsn is None or not own:
+        return None
+    size = control.wal_segment_bytes
+    return _changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
+
+
+def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
+    """Only WAL that reaches back to the fork proves that there is no such transaction."""
+    first = min(_start_of(path.name, segment_bytes) for path in own)
+    return written.changing() or (0 if first <= lsn_number(fork_lsn) else None)
+
+
+def _start_of(name: str, segment_bytes: int) -> int:
+    return (int(name[8:16], 16) << 32) + int(name[16:24], 16) * segment_bytes
 
 
 def begun(segment: Path, segment_bytes: int) -> bool:
@@ -158,7 +182,7 @@ def begun(segment: Path, segment_bytes: int) -> bool:
     if len(page) < PAGE_ADDRESS_OFFSET + 8:
         return False
     (address,) = struct.unpack_from("=Q", page, PAGE_ADDRESS_OFFSET)
-    return bool(address == (int(segment.name[8:16], 16) << 32) + int(segment.name[16:24], 16) * segment_bytes)
+    return bool(address == _start_of(segment.name, segment_bytes))
 
 
 def told(
@@ -192,8 +216,7 @@ def stretches(fork: int, names: t.Iterable[str], segment_bytes: int) -> list[tup
     starts: dict[int, list[int]] = {}
     for name in names:
         if not name.endswith(".partial"):
-            start = (int(name[8:16], 16) << 32) + int(name[16:24], 16) * segment_bytes
-            starts.setdefault(int(name[:8], 16), []).append(start)
+            starts.setdefault(int(name[:8], 16), []).append(_start_of(name, segment_bytes))
     found = []
     end = 1 << 64
     for timeline in sorted(starts, reverse=True):

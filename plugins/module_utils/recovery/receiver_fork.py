@@ -110,13 +110,13 @@ def find(directory: Path, source: Source, segment_bytes: int, record_at: RecordA
         timeline: common_ancestor(timeline, _history(directory, timeline, source), source.timeline, source.history)
         for timeline in {one.timeline for one in own} | told
     }
-    newest = max(one.timeline for one in own)
-    shared = ancestors[newest]
-    if newest > source.timeline or (newest == source.timeline and (shared is None or shared.timeline != newest)):
+    if newest := ahead(directory, source):
         raise RefusedError(
             f"pg_receivewal on {platform.node()} has stored WAL of timeline {newest}, but {source.name} is on"
-            f" {'another ' if newest == source.timeline else ''}timeline {source.timeline}",
-            next_step=NEXT_STEP,
+            f" {'another ' if newest == source.timeline else ''}timeline {source.timeline}. So pg_receivewal confirms"
+            f" no commit of {source.name}",
+            next_step=f"run the playbook rejoin with --check: it shows which hosts have that history, and how it"
+            f" becomes primary again if a failover has replaced {source.name}",
         )
     stray = [one for one in own if _is_stray(one, ancestors[one.timeline], record_at)]
     foreign = [timeline for timeline in sorted(told) if getattr(ancestors[timeline], "timeline", None) != timeline]
@@ -127,6 +127,21 @@ def find(directory: Path, source: Source, segment_bytes: int, record_at: RecordA
     number = lsn_number(fork.lsn) // segment_bytes
     begin = None if len(stray) < len(own) else f"{fork.timeline:08X}{segment_name(number, segment_bytes)}"
     return Stray(names, fork.timeline, fork.lsn, begin)
+
+
+def ahead(directory: Path, source: Source) -> int | None:
+    """pg_receivewal's newest timeline, if it is newer than that of ``source``, or another one with the same number."""
+    newest = max((int(path.name[:8], 16) for path in directory.glob("[0-9A-F]" * 24 + "*")), default=0)
+    if newest != source.timeline:
+        return newest if newest > source.timeline else None
+    shared = common_ancestor(newest, _history(directory, newest, source), source.timeline, source.history)
+    return newest if shared is None or shared.timeline != newest else None
+
+
+def forks(directory: Path) -> list[str]:
+    """The positions after which pg_receivewal has moved WAL away."""
+    about = [json.loads(path.read_text(encoding="utf-8")) for path in directory.glob(f"{FOLDER}/*/{ABOUT}")]
+    return sorted({one["fork_lsn"] for one in about if one.get("fork_lsn")})
 
 
 def keep(directory: Path, stray: Stray, reason: str, limit_bytes: int) -> Path:

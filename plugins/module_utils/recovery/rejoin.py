@@ -11,27 +11,30 @@ from __future__ import annotations
 
 import json
 import re
+import time
 import typing as t
-from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, poll
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
-    CommandError,
-    RefusedError,
-    UnknownError,
-)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
     demotion,
     diverged,
     fencing,
+    history_rules,
     restore,
+    standby_backup,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import (
+    OF_HOST,
+    Obstacle,
+    obstacle,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import (
     NO_DATA,
@@ -40,26 +43,25 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoi
     Remains,
     Source,
     decide,
+    own_history,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstream import Primary
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
-    history_file_name,
-    parse_history,
-)
 
 STATE = Path("/var/lib/fraiseql-resilience/rejoin.json")
-#: For members whose descriptor is from a version that did not name the authority.
-CA = "/etc/fraiseql-resilience/tls/ca.crt"
-PASSFILE = "/etc/fraiseql-resilience/replication.pgpass"
-#: Timeouts in seconds for one query to the primary, and for its checkpoint.
-ASK_SECONDS = 5.0
+#: Beside it: what a run has set aside, until the member streams. So the run that completes a rejoin judges these rows.
+UNREPORTED = "set-aside.json"
 #: A primary that does not answer for this many seconds is not only busy.
 BUSY_SECONDS = 120.0
 #: psql's exit code if it has no connection to the server.
 NO_CONNECTION = 2
 POLL_SECONDS = 0.25
-#: Values that need no quotes in a connection string.
-PLAIN = re.compile(r"[\w./:-]+")
+#: A standby tries the archive and the primary again after five seconds. So an error in its log counts if replay has
+#: stood still for longer.
+STALLED_SECONDS = 8.0
+#: A segment in the title of the process that replays WAL.
+SEGMENT = re.compile(r"recovering ([0-9A-F]{24})")
 
 #: The control file's states for a server that ended as a standby. With any other state, it may have written its own
 #: WAL.
@@ -73,96 +75,7 @@ SELECT pg_is_in_recovery() || '|' || EXISTS (SELECT FROM pg_stat_wal_receiver WH
        CASE WHEN pg_is_in_recovery()
             THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_lsn() END
 """
-
-
-@dataclass(frozen=True)
-class Primary:
-    """The primary to follow, queried with the login of its standbys."""
-
-    name: str
-    address: str
-    port: int
-    user: str
-    bin_dir: str
-    os_user: str
-    run: Runner
-    ca: str = CA
-    passfile: str = PASSFILE
-
-    @classmethod
-    def of(cls, member: t.Mapping[str, t.Any], name: str, user: str, run: Runner) -> Primary:
-        """The member called ``name``.
-
-        :raises RefusedError: there is no such member, or it is the member itself.
-        """
-        others = {peer["name"]: peer for peer in member["peers"] if peer["name"] != member["name"]}
-        if name not in others:
-            raise RefusedError(
-                f"{member['name']} cannot stream from {name}, because {name} is not another member of its cluster",
-                given=f"the other members are {', '.join(sorted(others)) or 'none'}",
-                next_step="run the playbook rejoin, which finds the primary by itself",
-                next_playbook="rejoin",
-            )
-        peer = others[name]
-        known = {"ca": member.get("ca", CA), "passfile": member.get("replication_pgpass", PASSFILE)}
-        user = member.get("replication_user", user)
-        return cls(name, peer["address"], peer["port"], user, member["bin_dir"], member["os_user"], run, **known)
-
-    def conninfo(self, **more: str) -> str:
-        given = {
-            "host": self.address, "port": str(self.port), "user": self.user, "dbname": "postgres",
-            "sslmode": "verify-full", "sslrootcert": self.ca, "passfile": self.passfile, "connect_timeout": "3",
-            # A lost primary ends a long request.
-            "keepalives_idle": "5", "keepalives_interval": "5", "keepalives_count": "6", **more,
-        }  # fmt: skip
-        return " ".join(f"{key}={_quoted(value)}" for key, value in given.items())
-
-    def ask(self, command: str, *, timeout: float = ASK_SECONDS, **more: str) -> str:
-        argv = [f"{self.bin_dir}/psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", self.conninfo(**more), "-c", command]
-        return self.run(argv, timeout=timeout, user=self.os_user).stdout
-
-    def renew_slot(self, slot: str) -> None:
-        """Create a missing slot, and replace a slot that has lost its WAL: no standby can stream from it again.
-
-        A slot that was never used is replaced, too. It retains no WAL, so nothing is lost.
-        """
-        kind, restart_lsn, _timeline = (
-            self.ask(f'READ_REPLICATION_SLOT "{slot}"', replication="true").strip().split("|")
-        )
-        if restart_lsn and not self._is_lost(slot):
-            return
-        if kind:
-            self.ask(f'DROP_REPLICATION_SLOT "{slot}"', replication="true")
-        self.ask(f'CREATE_REPLICATION_SLOT "{slot}" PHYSICAL', replication="true")
-
-    def _is_lost(self, slot: str) -> bool:
-        """A slot that idle_replication_slot_timeout has invalidated (PostgreSQL 18) still has its position."""
-        status = f"SELECT wal_status FROM pg_catalog.pg_replication_slots WHERE slot_name = '{slot}'"
-        try:
-            return self.ask(status).strip() == "lost"
-        except CommandError:
-            # A primary without free connections still accepts standbys.
-            return False
-
-    def identify(self) -> Source:
-        """The primary's cluster, timeline and history, over the replication protocol: the right REPLICATION is enough.
-
-        :raises UnknownError: the primary does not answer.
-        """
-        try:
-            system_id, timeline = self.ask("IDENTIFY_SYSTEM", replication="true").split("|")[:2]
-            history = ""
-            if timeline != "1":
-                answer = self.ask(f"TIMELINE_HISTORY {timeline}", replication="true")
-                history = answer.removeprefix(f"{history_file_name(int(timeline))}|")
-            return Source(self.name, system_id, int(timeline), parse_history(history))
-        except (CommandError, ValueError) as error:
-            raise UnknownError(
-                f"the primary {self.name} does not report its timeline: {getattr(error, 'stderr_tail', '') or error}",
-                next_step=f"make sure that {self.name} accepts replication connections from this host,"
-                " then run the playbook rejoin",
-                next_playbook="rejoin",
-            ) from error
+REPLAY = "SELECT pg_last_wal_replay_lsn() || '|' || pg_is_wal_replay_paused()"
 
 
 def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
@@ -174,7 +87,8 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
         return Remains(member["name"], False, unfinished=begun_before or ("restore" if interrupted else None))
     # A restore writes the control file last, so data with a control file are complete.
     unfinished = begun_before if begun_before == "rewind" else None
-    known = Remains(member["name"], True, unfinished=unfinished, system_id=control.system_id)
+    copied = (Path(member["data_dir"]) / "backup_label").exists()
+    known = Remains(member["name"], True, unfinished=unfinished, system_id=control.system_id, copied=copied)
     running = _running(member, run)
     if running is not None:
         in_recovery, streams, timeline, end = running
@@ -187,6 +101,8 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
             end_lsn=max(control.checkpoint_lsn, control.min_recovery_lsn, key=lsn_number),
             ended_as_primary=control.state not in STANDBY_STATES,
         )
+    if not (own.streams or own.ended_as_primary or copied):
+        own = own._replace(timeline=max(own.timeline or 0, controldata_facts.written_timeline(member)))
     try:
         return own._replace(history=controldata_facts.own_history(member, own.timeline or 1))
     except UnknownError:
@@ -194,55 +110,129 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
         return own._replace(timeline=None, end_lsn=None)
 
 
+def witness(
+    member: t.Mapping[str, t.Any], remains: Remains, source: Source, *, run: Runner
+) -> history_rules.Witness | None:
+    """The member with its commits, if it has a history of its own."""
+    fork = own_history(remains, source)
+    if fork is None:
+        return None
+    commits = diverged.commits(member, fork.lsn, run=run)
+    return history_rules.Witness(member["name"], history_rules.MEMBER, remains.timeline or 0, commits)
+
+
+def plan(member: t.Mapping[str, t.Any], primary: Primary, *, accept_loss: bool) -> Decision:
+    """Decide how the member returns. Changes nothing.
+
+    :raises RefusedError: the member has commits on a history of its own, and their loss is not accepted.
+    """
+    remains = look(member, run=primary.run)
+    if not remains.has_data and not remains.unfinished:
+        # A new host may not be able to log in to the primary yet.
+        return NO_DATA
+    source = primary.identify()
+    decision = decide(remains, source)
+    own = None if accept_loss else witness(member, remains, source, run=primary.run)
+    if own is not None and own.commits != 0:
+        raise history_rules.refusal(source.name, source.timeline, [own])
+    return decision
+
+
 def act(
-    member: t.Mapping[str, t.Any], primary: Primary, decision: Decision, timeouts: t.Mapping[str, float], *, keep: bool
+    member: t.Mapping[str, t.Any],
+    primary: Primary,
+    decision: Decision,
+    timeouts: t.Mapping[str, float],
+    *,
+    keep: bool,
+    defer: bool,
 ) -> dict[str, t.Any]:
-    """Apply the decision. If a gentler method does not lead to a standby that streams, restore the member.
+    """Apply the decision. If a gentler method fails because of the member's data, restore the member.
 
     :param timeouts: seconds: ``stop``, ``rewind``, ``restore``, ``follow``.
     :param keep: first save the WAL and the rows that only this member has.
+    :param defer: end before a restore, with ``deferred`` in the result.
+    :raises UnknownError: the member does not stream, and a restore would not help or did not.
     """
-    run = primary.run
-    tried: list[str] = []
-    kept = None
-    method = decision.method
-    keep = keep and decision.fork_lsn is not None and read_state().get("begun") is None
+    run, method = primary.run, decision.method
+    fork_lsn = decision.fork_lsn if read_state().get("begun") is None else None
     diverged.stop(run)
     if keep:
-        diverged.demand_room(member, decision.fork_lsn, run=run)
-    if method in (Method.START, Method.WAIT):
-        if method is Method.START:
-            fencing.by_host(member, timeouts["stop"], check_mode=False, run=run)
-        problem = _follow(member, primary, timeouts["follow"])
+        diverged.demand_room(member, fork_lsn, run=run)
+    if method in (Method.START, Method.REWIND) or fork_lsn is not None:
+        _stop(member, timeouts["stop"], run)
+    done = {**_remembered(_set_aside(member, fork_lsn, keep, run)), "tried": [], "deferred": False}
+    if method is not Method.RESTORE:
+        problem = _rewind(member, primary, timeouts["rewind"]) if method is Method.REWIND else None
+        problem = problem or _follow(member, primary, timeouts["follow"])
         if problem is None:
-            return {"method": method.value, **_told(None), "tried": tried}
-        tried.append(f"{method.value}: {problem}")
-        method = Method.RESTORE
-    fencing.by_host(member, timeouts["stop"], check_mode=False, run=run)
+            owned_files.remove(STATE.with_name(UNREPORTED))
+            return {**done, "method": method.value}
+        if not problem.of_data:
+            raise _not_following(member, problem, done)
+        done["tried"] = [f"{method.value}: {problem.reason}"]
+    if not defer:
+        _restore(member, primary, timeouts)
+        if problem := _follow(member, primary, timeouts["follow"]):
+            raise _not_following(member, problem, done, "was restored but does not stream")
+        owned_files.remove(STATE.with_name(UNREPORTED))
+    return {**done, "method": Method.RESTORE.value, "deferred": defer}
+
+
+def _not_following(
+    member: t.Mapping[str, t.Any], problem: Obstacle, done: t.Mapping[str, t.Any], what: str = "does not stream"
+) -> UnknownError:
+    kept = f". {done['kept_rows']} rows that only it had are in {done['kept']}" if done["kept"] else ""
+    return UnknownError(
+        f"{member['name']} {what}: {problem.reason}{kept}",
+        changed=True,
+        next_step="correct this cause, then run the playbook rejoin. The playbook site corrects settings and logins. If"
+        f" the data of {member['name']} are damaged, first stop PostgreSQL there and move {member['data_dir']} away",
+        next_playbook="detect",
+    )
+
+
+def _stop(member: t.Mapping[str, t.Any], timeout: float, run: Runner) -> None:
+    fencing.by_host(member, timeout, check_mode=False, run=run)
     restore.Place.of(member).forget_killed()
-    if keep:
-        kept = diverged.keep(member, decision.fork_lsn, run=run)
-    if method is Method.REWIND:
-        problem = _rewind(member, primary, timeouts["rewind"]) or _follow(member, primary, timeouts["follow"])
-        if problem is None:
-            return {"method": method.value, **_told(kept), "tried": tried}
-        tried.append(f"{method.value}: {problem}")
-        fencing.by_host(member, timeouts["stop"], check_mode=False, run=run)
-    _restore(member, timeouts["restore"], run)
-    problem = _follow(member, primary, timeouts["follow"])
-    if problem is not None:
-        raise UnknownError(
-            f"{member['name']} was restored but does not stream: {problem}",
-            changed=True,
-            next_playbook="detect",
-        )
-    return {"method": Method.RESTORE.value, **_told(kept), "tried": tried}
 
 
-def _told(kept: diverged.Kept | None) -> dict[str, t.Any]:
-    if kept is None:
-        return {"kept": None, "kept_transactions": 0, "kept_rows": 0}
-    return {"kept": kept.folder, "kept_transactions": kept.transactions, "kept_rows": kept.rows}
+def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, run: Runner) -> dict[str, t.Any]:
+    """Save what only the stopped member has, and describe it as the module's result does."""
+    nothing = {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
+    if not diverged.segments(member, fork_lsn, run=run):
+        return nothing
+    remains = look(member, run=run)
+    if kept := keep and diverged.keep(member, fork_lsn, run=run):
+        counted = dict(zip(nothing, kept, strict=True))
+    else:
+        commits = diverged.commits(member, fork_lsn, run=run)
+        counted = {**nothing, "kept_transactions": commits or 0, "kept_changes": commits != 0}
+    return {
+        **counted,
+        "fork_lsn": fork_lsn,
+        "timeline": remains.timeline,
+        "waited": remains.ended_as_primary and _waits_for_standbys(member, run),
+    }
+
+
+def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
+    """What this run has set aside, or else what an earlier run has that did not end."""
+    place = STATE.with_name(UNREPORTED)
+    if set_aside["kept_changes"]:
+        owned_files.write(place, json.dumps(set_aside) + "\n")
+    return {**set_aside, **json.loads(owned_files.read(place) or "{}")}
+
+
+def _waits_for_standbys(member: t.Mapping[str, t.Any], run: Runner) -> bool:
+    """Whether the member's settings let a commit wait for a synchronous standby."""
+    server = [f"{member['bin_dir']}/postgres", f"--config-file={member['config_dir']}/postgresql.conf"]
+    # PostgreSQL only accepts -C as the first option.
+    names, level = (
+        run([server[0], "-C", name, server[1]], timeout=10, user=member["os_user"], check=False).stdout.strip()
+        for name in ("synchronous_standby_names", "synchronous_commit")
+    )
+    return bool(names) and level not in ("off", "local")
 
 
 def read_state() -> dict[str, t.Any]:
@@ -254,81 +244,128 @@ def read_state() -> dict[str, t.Any]:
     return state
 
 
-def plan(member: t.Mapping[str, t.Any], primary: Primary) -> Decision:
-    """Decide how the member returns. Changes nothing."""
-    remains = look(member, run=primary.run)
-    if not remains.has_data and not remains.unfinished:
-        # A new host may not be able to log in to the primary yet.
-        return NO_DATA
-    return decide(remains, primary.identify())
-
-
 def _begin(what: str) -> None:
     owned_files.write(STATE, json.dumps({"begun": what}) + "\n")
 
 
-def _rewind(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> str | None:
-    """Run pg_rewind. Returns None, or why it failed. After a failure, the data are of use only for a restore."""
+def _rewind(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> Obstacle | None:
+    """Run pg_rewind. Returns None, or why it failed. Once it has begun, the data are of use only for a restore."""
     argv = [
         f"{member['bin_dir']}/pg_rewind", "--target-pgdata", member["data_dir"],
         "--source-server", primary.conninfo(application_name=f"rewind-{member['name']}"),
         "--config-file", f"{member['config_dir']}/postgresql.conf", "--restore-target-wal",
     ]  # fmt: skip
     signal = Path(member["data_dir"]) / "standby.signal"
-    _begin("rewind")
     try:
         # Before PostgreSQL 16, pg_rewind reads the primary's timeline from its control file, which is old until a
         # checkpoint.
         _insist(lambda: primary.ask("CHECKPOINT", timeout=timeout), BUSY_SECONDS, f"{primary.name} has a checkpoint")
-        # pg_rewind first runs crash recovery, which refuses to start with this file.
-        owned_files.remove(signal)
+    except (CommandError, UnknownError) as error:
+        return Obstacle(_said(error))
+    _begin("rewind")
+    # pg_rewind first runs crash recovery, which refuses to start with this file.
+    owned_files.remove(signal)
+    try:
         primary.run(argv, timeout=timeout, user=member["os_user"])
     except CommandError as error:
-        return f"{error.message}: {error.stderr_tail.strip()[-500:]}"
-    except UnknownError as error:
-        return error.message
+        return Obstacle(_said(error), of_data=not OF_HOST.search(error.stderr_tail))
     owned_files.write(signal)
     owned_files.remove(STATE)
     return None
 
 
-def _restore(member: t.Mapping[str, t.Any], timeout: float, run: Runner) -> None:
+def _said(error: CommandError | UnknownError) -> str:
+    return f"{error.message}: {error.stderr_tail.strip()[-500:]}" if isinstance(error, CommandError) else error.message
+
+
+def _restore(member: t.Mapping[str, t.Any], primary: Primary, timeouts: t.Mapping[str, float]) -> None:
+    run = primary.run
+    request = standby_backup.chosen(
+        member, restore.Request("standby", delta=True, keep=False), primary.identify(), run=run
+    )
+    _stop(member, timeouts["stop"], run)
     _begin("restore")
-    request = restore.Request("standby", delta=True, keep=False)
     client = Client(run, member["stanza"], user=member["os_user"])
-    restore.restore(restore.Place.of(member), request, client, timeout, run)
+    restore.restore(restore.Place.of(member), request, client, timeouts["restore"], run)
     owned_files.remove(STATE)
 
 
-def _follow(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> str | None:
+def _follow(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> Obstacle | None:
     """Start the member as a standby if it is down, and wait until it streams on the primary's timeline.
 
     Returns None, or the problem.
     """
-    deadline = Deadline(timeout)
-
-    def follows() -> bool | None:
-        running = _running(member, primary.run)
-        if running is None:
-            return None
-        in_recovery, streams, timeline, _end = running
-        if not (in_recovery and streams):
-            return None
-        try:
-            return True if timeline == primary.identify().timeline else None
-        except UnknownError:
-            return None  # A primary that is busy for a moment is no reason to restore a standby that streams.
-
+    run, slot = primary.run, slot_name(member["name"])
     try:
-        slot = slot_name(member["name"])
-        _insist(lambda: primary.renew_slot(slot), deadline.left(), f"{primary.name} has the slot {slot}")
-        deadline = Deadline(timeout)  # The wait for a busy primary must not shorten the wait for the stream.
-        fencing.undo_host(member, check_mode=False, run=primary.run)
-        demotion.start_as_standby(member, timeout, check_mode=False, run=primary.run)
-        poll(follows, timeout=deadline.left(), interval=POLL_SECONDS, what=f"{member['name']} streams")
+        _insist(lambda: primary.renew_slot(slot), timeout, f"{primary.name} has the slot {slot}")
+        fencing.undo_host(member, check_mode=False, run=run)
+        log = ServerLog.of(member, run)
+        if _is_down(member, run):
+            demotion.prepare(member)
+            run(["systemctl", "start", "--no-block", member["unit"]], timeout=10)
+        problem = _awaited(member, primary, log, timeout)
+        if problem is None:
+            demotion.start_as_standby(member, timeout, check_mode=False, run=run)
     except (CommandError, UnknownError) as error:
-        return error.message
-    return None
+        return Obstacle(_said(error))
+    return problem
+
+
+def _awaited(member: t.Mapping[str, t.Any], primary: Primary, log: ServerLog, timeout: float) -> Obstacle | None:
+    """Wait until the member streams, or cannot. The time does not count while its replay advances."""
+    run, before, later = primary.run, "", log
+    deadline, stalled = Deadline(timeout), Deadline(STALLED_SECONDS)
+    with Wait(timeout) as wait:
+        while True:
+            position, paused = _replay(member, run)
+            if paused:
+                found = obstacle(log.tail())
+                return found._replace(of_data=False) if found.lasts else Obstacle("its replay is paused")
+            if _streams(member, primary):
+                return None
+            if position and position != before:
+                before, deadline, stalled = position, Deadline(timeout), Deadline(STALLED_SECONDS)
+                # Replay has overcome the errors before its last step.
+                log, later = later, ServerLog.of(member, run)
+            ended = deadline.expired() or _is_down(member, run)
+            if (ended or stalled.expired()) and ((found := obstacle(log.read())).lasts or ended):
+                return found
+            wait.tell(f"until {member['name']} streams")
+            time.sleep(POLL_SECONDS)
+
+
+def _streams(member: t.Mapping[str, t.Any], primary: Primary) -> bool:
+    running = _running(member, primary.run)
+    if running is None or not (running[0] and running[1]):
+        return False
+    try:
+        return running[2] == primary.identify().timeline
+    except UnknownError:
+        return False  # A primary that is busy for a moment is no reason to give up a standby that streams.
+
+
+def _replay(member: t.Mapping[str, t.Any], run: Runner) -> tuple[str, bool]:
+    """How far replay is, and whether it is paused. Until the server answers, its process title tells the segment."""
+    try:
+        position, _bar, paused = LocalServer.of(member, run).value(REPLAY).partition("|")
+    except CommandError:
+        return max(SEGMENT.findall(_titles(restore.Place.of(member).running())), default=""), False
+    return position, paused == "true"
+
+
+def _titles(postmaster: int | None) -> str:
+    try:
+        children = Path(f"/proc/{postmaster}/task/{postmaster}/children").read_text(encoding="utf-8").split()
+        return " ".join(Path(f"/proc/{pid}/cmdline").read_text(encoding="utf-8", errors="replace") for pid in children)
+    except OSError:
+        return ""  # There is no server, or one of its processes has just ended.
+
+
+def _is_down(member: t.Mapping[str, t.Any], run: Runner) -> bool:
+    """Whether the unit neither runs nor waits for its start."""
+    said = run(["systemctl", "show", "--property=ActiveState,Job", member["unit"]], timeout=10).stdout
+    state = dict(line.partition("=")[::2] for line in said.splitlines())
+    return state.get("ActiveState") in demotion.DOWN and not state.get("Job")
 
 
 def _insist(ask: t.Callable[[], object], timeout: float, what: str) -> None:
@@ -357,8 +394,3 @@ def _running(member: t.Mapping[str, t.Any], run: Runner) -> tuple[bool, bool, in
     except (CommandError, ValueError):
         return None
     return in_recovery == "true", streams == "true", int(timeline), end
-
-
-def _quoted(value: str) -> str:
-    """The value as libpq's connection strings need it, in quotes if necessary."""
-    return value if PLAIN.fullmatch(value) else "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'"

@@ -14,6 +14,8 @@ has WAL that the primary lacks, or was a primary that
 crashed                                                   rewind
 has unusable data (an interrupted rewind or restore),
 or a history that cannot be compared                      restore
+
+A member with commits on a history of its own (:func:`own_history`) returns only if a person accepts their loss.
 """
 
 from __future__ import annotations
@@ -56,6 +58,8 @@ class Remains(t.NamedTuple):
     end_lsn: str | None = None
     ended_as_primary: bool = False
     history: t.Sequence[TimelineSwitch] = ()
+    #: Whether the data come from a backup or a rewind, and were not started since. They have no commit of their own.
+    copied: bool = False
 
 
 class Source(t.NamedTuple):
@@ -109,7 +113,8 @@ def decide(remains: Remains, source: Source) -> Decision:
         return Decision(Method.RESTORE, f"it has no timeline in common with {source.name}")
     if remains.ended_as_primary and remains.timeline == source.timeline:
         # Two primaries wrote WAL on the same timeline. Nothing can tell it apart, not even pg_rewind.
-        return Decision(Method.RESTORE, f"it and {source.name} were both primary on timeline {source.timeline}")
+        reason = f"it and {source.name} were both primary on timeline {source.timeline}"
+        return Decision(Method.RESTORE, reason, ancestor.lsn)
     if diverged(remains, ancestor):
         return Decision(Method.REWIND, _apart(remains, source, ancestor), ancestor.lsn)
     if remains.in_recovery:
@@ -118,6 +123,29 @@ def decide(remains: Remains, source: Source) -> Decision:
         # Only crash recovery shows how much WAL reached the disk. pg_rewind runs it first.
         return Decision(Method.REWIND, "it crashed, so it may have WAL that no other member has", ancestor.lsn)
     return Decision(Method.START, f"{source.name} has all its WAL")
+
+
+def own_history(remains: Remains, source: Source) -> Ancestor | None:
+    """Where the member began a history that ``source`` never was on; None if it did not.
+
+    Such a history had its own primary, which may have acknowledged commits. It counts whatever its number is: the
+    replaced primary may have got a higher one since. ``lsn`` is None if the position is unknown.
+    """
+    if not remains.has_data or remains.unfinished or remains.copied or remains.system_id != source.system_id:
+        return None
+    if remains.timeline is None:
+        return Ancestor(0, None) if remains.ended_as_primary else None
+    ancestor = common_ancestor(remains.timeline, remains.history, source.timeline, source.history) or Ancestor(0, None)
+    twin = remains.ended_as_primary and remains.timeline == source.timeline
+    return ancestor if twin or ancestor.timeline != remains.timeline else None
+
+
+def leads_to(source: Source, timeline: int, lsn: int) -> bool:
+    """Whether this position of this timeline is in the history of ``source``."""
+    return any(
+        one == timeline and lsn_number(begin) <= lsn and (end is None or lsn <= lsn_number(end))
+        for one, begin, end in _stays(source.timeline, source.history)
+    )
 
 
 def common_ancestor(

@@ -29,6 +29,9 @@ CHANGES = {
     "DELETE": "deleted",
 }
 
+#: Filenodes of pg_statistic and its TOAST table. Autovacuum writes them on each primary.
+STATISTICS = (2619, 2840)
+
 #: OID of the database, filenode of the relation.
 Relation = tuple[int, int]
 
@@ -75,6 +78,13 @@ class Written:
                 for relation, counted in relations.items():
                     found[relation].update(counted)
         return dict(found)
+
+    def changing(self) -> int:
+        """The number of committed transactions and subtransactions that changed rows or definitions."""
+        return sum(
+            xid in self.committed and any(node not in STATISTICS for _database, node in relations)
+            for xid, relations in self.changes.items()
+        )
 
     def _commit(self, record: re.Match[str]) -> None:
         when = COMMIT_TIME.search(record["rest"])

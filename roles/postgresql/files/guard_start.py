@@ -2,111 +2,152 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refuses to start a second primary. systemd runs it before each start of PostgreSQL.
+"""Refuses to start a second primary, or one that was replaced. systemd runs it before each start of PostgreSQL.
 
 A member with standby.signal can only start as a standby, so it may start. Any other member would become a primary. So
-this program asks the health agents of the other members, all at the same time:
+this program asks the other members and each repository, all at the same time:
 
-- One of them is primary: PostgreSQL does not start.
-- None of them is primary, or none answers: PostgreSQL starts. A cluster that was completely off must come back by
-  itself, and with synchronous replication, a primary without standbys can acknowledge no commit.
-- None answers, and this host has just booted or has no network: the program waits for an answer first. This host may
-  be the only one that cannot reach the others.
+- Another member is primary, or a member or a repository has a newer timeline: PostgreSQL does not start.
+- At a boot, the other hosts may still be off. The program waits until enough of them answer, see
+  history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
+- Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
+
+A restore chooses its own history, so its timeline is not compared.
 """
 
 from __future__ import annotations
 
 import argparse
-import errno
 import http.client
 import json
-import socket
 import sys
 import time
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    controldata_facts,
+    history_facts,
+    history_rules,
+)
+
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
-#: The answer of another member: it is primary, or it is not (also if its port is closed); this host has no route to it;
-#: it is silent.
-PRIMARY, OTHER, NO_WAY, SILENT = "primary", "other", "no way", "silent"
-HAS_NO_WAY = {errno.ENETUNREACH, errno.EADDRNOTAVAIL, errno.ENETDOWN}
-#: The network may not work yet within this many seconds after a boot.
-BOOTING_SECONDS = 180.0
+#: Root writes here why this member may start although a newer timeline exists. The reason counts for one start.
+ACCEPTED = "/run/resilience-accept-loss"
+#: systemd's states while the host boots.
+BOOTING = ("initializing", "starting")
+RETRY_SECONDS = 1.0
+
+Member = t.Mapping[str, t.Any]
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description="Refuse to start a second primary.")
+def main(argv: t.Sequence[str] | None = None) -> int:
+    parser = argparse.ArgumentParser(description="Refuse to start a second primary, or one that was replaced.")
     parser.add_argument("--health-port", type=int, default=8008, help="where the other members' health agents answer")
     # TCP repeats a lost first packet after a second, and a busy primary may need as long.
     parser.add_argument("--timeout", type=float, default=3.0, help="seconds that each of them has")
-    parser.add_argument("--patience", type=float, default=30.0, help="seconds to wait for a network, or after a boot")
+    parser.add_argument("--patience", type=float, default=30.0, help="seconds at a boot until one answer is enough")
     parser.add_argument("--descriptor", default=DESCRIPTOR)
-    given = parser.parse_args()
+    parser.add_argument("--accepted", default=ACCEPTED)
+    given = parser.parse_args(argv)
     with open(given.descriptor, encoding="utf-8") as file:
         member = json.load(file)
     if (Path(member["data_dir"]) / "standby.signal").exists():
         return 0
+    try:
+        refused = refusal(member, given)
+    except ResilienceError as error:
+        refused = error.as_result()["msg"]
+    if refused:
+        say(refused)
+    return 1 if refused else 0
+
+
+def refusal(member: Member, given: argparse.Namespace) -> str:
+    """Why the member must not start as a primary; empty if it may."""
+    restored = (Path(member["data_dir"]) / "recovery.signal").exists()
+    control = None if restored else controldata_facts.read(member, run=run)
+    timeline = max(control.timeline, control.min_recovery_timeline) if control else 0
+    begin, told = time.monotonic(), False
+    while True:
+        with ThreadPoolExecutor(1) as pool:
+            primaries = pool.submit(other_primaries, member, given.health_port, given.timeout)
+            witnesses = history_facts.witnesses(member, control.system_id, run) if control else []
+        newer = history_rules.newer(timeline, witnesses)
+        if primaries.result():
+            return beside(member, primaries.result())
+        if newer:
+            return "" if is_accepted(Path(given.accepted)) else replaced(member, timeline, newer, given.accepted)
+        if history_rules.have_spoken(witnesses, impatient=time.monotonic() - begin >= given.patience) or not booting():
+            return ""
+        if not told:
+            say(waiting(member, witnesses))
+            told = True
+        time.sleep(RETRY_SECONDS)
+
+
+def beside(member: Member, primaries: t.Sequence[str]) -> str:
+    return (
+        f"{member['name']} would start as a primary, but {', '.join(primaries)} is the primary now. Nothing was"
+        " started. Next: run the playbook rejoin. It makes this member a standby, or refuses if this member has the"
+        " newest history."
+    )
+
+
+def replaced(member: Member, timeline: int, newer: t.Sequence[history_rules.Witness], accepted: str) -> str:
+    return (
+        f"{member['name']} would start as a primary on timeline {timeline}, but {', '.join(map(str, newer))}. So"
+        " another member has replaced it. Nothing was started. Next: start the member that was primary last, or run the"
+        " playbook failover if it is lost; then run the playbook rejoin. To give up all commits of the newer timeline"
+        f" instead, write the reason into {accepted}, and start {member['unit']} again."
+    )
+
+
+def waiting(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> str:
+    silent = ", ".join(one.name for one in witnesses if one.timeline is None)
+    return (
+        f"{member['name']} waits for an answer of {silent}, because another member may have replaced it as primary."
+        f" To start without an answer, run: systemctl stop {member['unit']}; systemctl is-system-running --wait;"
+        f" systemctl start {member['unit']}"
+    )
+
+
+def is_accepted(path: Path) -> bool:
+    reason = (owned_files.read(path) or "").strip()
+    if reason:
+        owned_files.remove(path)
+        say(f"this member starts although a newer timeline exists. The loss is accepted: {reason}")
+    return bool(reason)
+
+
+def other_primaries(member: Member, port: int, timeout: float) -> list[str]:
     others = [peer for peer in member["peers"] if peer["name"] != member["name"]]
-    answers = heard(others, given.health_port, given.timeout, time.monotonic() + given.patience)
-    primaries = [name for name, answer in answers.items() if answer == PRIMARY]
-    if primaries:
-        print(
-            f"{member['name']} would start as a primary, but {', '.join(primaries)} is the primary now."
-            " Nothing was started. Next: bring this member back as a standby with the playbook rejoin.",
-            file=sys.stderr,
-        )
-        return 1
-    return 0
+    with ThreadPoolExecutor(len(others) or 1) as pool:
+        answers = list(pool.map(lambda peer: is_primary(peer["address"], port, timeout), others))
+    return [peer["name"] for peer, primary in zip(others, answers, strict=True) if primary]
 
 
-def heard(others: t.Sequence[t.Mapping[str, t.Any]], port: int, timeout: float, deadline: float) -> dict[str, str]:
-    """The answers of the other members.
-
-    Asks again until the deadline, as long as this host may be the reason that no member answers.
-    """
-    answers = asked(others, port, timeout)
-    while may_be_deaf(answers) and time.monotonic() < deadline:
-        time.sleep(0.5)
-        answers = asked(others, port, timeout)
-    return answers
-
-
-def may_be_deaf(answers: t.Mapping[str, str]) -> bool:
-    """Whether this host may be the reason that no member answers. Lost members must not delay the start for long."""
-    said = set(answers.values())
-    return said == {NO_WAY} or (bool(said) and said <= {NO_WAY, SILENT} and booting())
-
-
-def asked(others: t.Sequence[t.Mapping[str, t.Any]], port: int, timeout: float) -> dict[str, str]:
-    """Ask all members at the same time."""
-    if not others:
-        return {}
-    with ThreadPoolExecutor(len(others)) as threads:
-        answers = list(threads.map(lambda peer: answer_of(peer["address"], port, timeout), others))
-    return {peer["name"]: answer for peer, answer in zip(others, answers, strict=True)}
-
-
-def answer_of(address: str, port: int, timeout: float) -> str:
+def is_primary(address: str, port: int, timeout: float) -> bool:
     connection = http.client.HTTPConnection(address, port, timeout=timeout)
     try:
         connection.request("GET", "/primary")
-        return PRIMARY if connection.getresponse().status == 200 else OTHER
-    except ConnectionRefusedError:
-        return OTHER
-    except socket.gaierror:
-        return NO_WAY
-    except OSError as error:
-        return NO_WAY if error.errno in HAS_NO_WAY else SILENT
-    except http.client.HTTPException:
-        return OTHER
+        return connection.getresponse().status == 200
+    except (OSError, http.client.HTTPException):
+        return False
     finally:
         connection.close()
 
 
 def booting() -> bool:
-    return time.clock_gettime(time.CLOCK_BOOTTIME) < BOOTING_SECONDS
+    return run(["systemctl", "is-system-running"], timeout=10, check=False).stdout.strip() in BOOTING
+
+
+def say(words: str) -> None:
+    print(words, file=sys.stderr, flush=True)
 
 
 if __name__ == "__main__":

@@ -211,6 +211,6 @@
       - {dest: /usr/local/lib/fraiseql-resilience, directory: true, mode: "0755"}
       - {dest: "{{ __postgresql_guard | dirname }}", directory: true, mode: "0755"}
       - {dest: /etc/fraiseql-resilience/member.json, template: member.json.j2}
-      - {dest: /usr/local/lib/fraiseql-resilience/guard_start.py, copy: guard_start.py, mode: "0755"}
+      - {dest: /usr/local/lib/fraiseql-resilience/guard_start.py, program: guard_start.py, mode: "0755"}
       - {dest: "{{ __postgresql_guard }}", template: guard.conf.j2}
   register: __postgresql_placed

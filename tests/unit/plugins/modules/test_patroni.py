@@ -6,13 +6,18 @@
 from __future__ import annotations
 
 import json
+import types
 import typing as t
 from pathlib import Path
 
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni as collect
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    InputError,
+    RefusedError,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
 from ansible_collections.fraiseql.resilience.plugins.modules import patroni
 
@@ -47,7 +52,7 @@ def given(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, t.Any]:
     descriptor = tmp_path / "member.json"
     tls = {"port": 8009, "ca": "ca", "cert": "cert", "key": "key"}
     member = {"name": "pg-a1", "address": "pg-a1", "cluster": "orders", "os_user": "postgres", "patroni": tls}
-    descriptor.write_text(json.dumps(member), encoding="utf-8")
+    descriptor.write_text(json.dumps({**member, "unit": "patroni.service"}), encoding="utf-8")
     return {"token": "T", "candidate": "pg-a2", "deadline": 60.0, "timeout": 60.0, "descriptor": str(descriptor)}
 
 
@@ -92,11 +97,22 @@ def test_the_wait_for_a_configuration_has_a_limit(given: dict[str, t.Any], rest:
     ],
 )
 def test_a_restart_is_always_requested(
-    given: dict[str, t.Any], rest: t.Callable[..., Rest], state: str, change: t.Any
+    given: dict[str, t.Any], rest: t.Callable[..., Rest], state: str, change: t.Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     api = rest({})
+    monkeypatch.setattr(patroni, "run", lambda *_given, **_more: types.SimpleNamespace(stdout=""))
     assert patroni.act({**given, "state": state}, False) == {"changed": True}
     assert api.changes == [change]
+
+
+def test_a_member_whose_host_is_the_cause_is_not_rebuilt(
+    given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    api, journal = rest({}), 'FATAL:  password authentication failed for user "replicator"'
+    monkeypatch.setattr(patroni, "run", lambda *_given, **_more: types.SimpleNamespace(stdout=journal))
+    with pytest.raises(RefusedError, match="password authentication failed"):
+        patroni.act({**given, "state": "reinitialized"}, False)
+    assert api.changes == []
 
 
 def test_patronictl_gets_the_candidate(

@@ -27,6 +27,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     fencing,
     rejoin,
     restore,
+    server_log,
+    standby_backup,
 )
 from ansible_collections.fraiseql.resilience.plugins.modules import rejoin as module
 
@@ -66,7 +68,7 @@ class Host:
         self.asked_primary: list[str] = []
         #: The answer of the local server once it runs, or None if it does not run.
         self.server: str | None = None
-        self.after_start = "true|true|2|0/7000000"
+        self.after_start: str | None = "true|true|2|0/7000000"
         self.rewind_fails = False
         self.restore_helps = True
         self.told = ""
@@ -74,9 +76,25 @@ class Host:
         self.wal_status = "reserved"
         self.slot_changes: list[str] = []
         self.reading_fails = False
+        self.log = folder / "log"
+        #: What the server logs at its start.
+        self.logged = ""
+        self.paused = False
+
+    def unit(self, verb: str) -> str:
+        if verb == "show":
+            return f"ActiveState={'failed' if self.server is None else 'active'}\nJob=\n"
+        assert (self.data / "standby.signal").exists()
+        self.done.append("started as standby")
+        self.server = self.after_start
+        with self.log.open("a", encoding="utf-8") as log:
+            log.write(self.logged)
+        return ""
 
     def read(self, program: str, argv: t.Sequence[str], stdin: str) -> str:
         """Return the commands that read the WAL of this member, and their output."""
+        if program == "systemctl" and argv[-1] == self.member["unit"]:
+            return self.unit(argv[1])
         if program == "systemctl":
             assert list(argv[1:]) == ["stop", "resilience-diverged.service"]
             return ""
@@ -121,9 +139,9 @@ class Host:
         answer = ""
         if program in ("systemctl", "systemd-run", "pg_waldump") or diverged.SOCKET in argv:
             answer = self.read(program, argv, str(more.get("stdin")))
-        elif program == "pg_controldata":
-            answer = self.control
-        elif program == "psql" and "replication=true" in argv[-3]:
+        elif program in ("pg_controldata", "postgres"):
+            answer = self.control if program == "pg_controldata" else "on"
+        elif program == "psql" and "replication='true'" in argv[-3]:
             answer = self.replicate(command)
         elif program == "psql" and command == "CHECKPOINT":
             self.done.append("checkpoint")
@@ -132,7 +150,7 @@ class Host:
         elif program == "psql":
             if self.server is None:
                 raise CommandFailed("psql ended with exit code 2", argv=argv, rc=2)
-            answer = self.server
+            answer = f"0/5000148|{str(self.paused).lower()}" if command == rejoin.REPLAY else self.server
         elif program == "pg_rewind":
             assert more["user"] == "postgres"
             assert not (self.data / "standby.signal").exists()
@@ -149,7 +167,7 @@ class Host:
         return {
             "primary": "pg-a2", "user": "resilience_replicator", "keep_diverged": True, "stop_timeout": 1.0,
             "rewind_timeout": 1.0, "restore_timeout": 1.0, "follow_timeout": 0.0, "descriptor": str(self.descriptor),
-            **more,
+            "accept_loss": None, "restore": "if_needed", **more,
         }  # fmt: skip
 
     def segment(self, name: str, *, ahead: bool = False) -> None:
@@ -174,12 +192,6 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
         made.done.append("unmasked")
         return True, "unmasked"
 
-    def start(_member: t.Any, _timeout: float, *, check_mode: bool, run: t.Any) -> bool:
-        assert not check_mode
-        made.done.append("started as standby")
-        made.server = made.after_start
-        return True
-
     def restored(_place: t.Any, request: restore.Request, *_more: t.Any) -> dict[str, t.Any]:
         assert request.type == "standby"
         assert (request.delta, request.keep) == (True, False)
@@ -191,7 +203,10 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
 
     monkeypatch.setattr(fencing, "by_host", fence)
     monkeypatch.setattr(fencing, "undo_host", unfence)
-    monkeypatch.setattr(demotion, "start_as_standby", start)
+    monkeypatch.setattr(demotion, "start_as_standby", lambda *_given, **_more: False)
+    monkeypatch.setattr(demotion, "prepare", lambda _member: (made.data / "standby.signal").touch())
+    monkeypatch.setattr(server_log, "path_of", lambda _member: str(made.log))
+    monkeypatch.setattr(standby_backup, "chosen", lambda _member, request, _source, run: request)
     monkeypatch.setattr(restore, "restore", restored)
     monkeypatch.setattr(restore, "STATE", tmp_path / "restore.json")
     monkeypatch.setattr(rejoin, "STATE", tmp_path / "rejoin.json")
@@ -289,6 +304,18 @@ def test_rows_that_only_this_member_has_are_saved_while_its_unit_is_masked(host:
     about = json.loads((kept / "diverged.json").read_text(encoding="utf-8"))
     assert about["tables"] == {"orders.public.t's": {"inserted": 1}}
     assert about["last_commit"] == "2026-11-23 15:37:27.703421 UTC"
+
+
+def test_the_run_that_completes_a_rejoin_reports_the_rows_of_the_failed_one(host: Host) -> None:
+    host.segment("000000010000000000000005")
+    host.told, host.after_start = TOLD, None
+    with pytest.raises(UnknownError, match="2 rows that only it had are in"):
+        module.act(host.given(), check_mode=False)
+    host.control = CONTROL.format(state="shut down in recovery", checkpoint="0/40000D0", minimum="0/5000148")
+    host.after_start = "true|true|2|0/7000000"
+    assert module.act(host.given(), check_mode=False)["kept_rows"] == 2
+    host.server = None
+    assert module.act(host.given(), check_mode=False)["kept_rows"] == 0
 
 
 def test_the_process_id_of_a_killed_server_may_belong_to_another_process(host: Host) -> None:
@@ -389,17 +416,69 @@ def test_a_member_without_extra_wal_is_only_started(host: Host) -> None:
     assert answer["method"] == "start"
 
 
-def test_a_member_that_does_not_stream_after_its_start_is_restored(host: Host) -> None:
+REMOVED = "FATAL:  could not receive data from WAL stream: ERROR:  requested WAL segment 05 has already been removed\n"
+TOO_LOW = """FATAL:  recovery aborted because of insufficient parameter settings
+DETAIL:  max_connections = 50 is a lower setting than on the primary server, where its value was 200.
+"""
+
+
+@pytest.fixture
+def standby(host: Host) -> Host:
+    """A stopped standby that does not stream after its start."""
     host.control = CONTROL.format(state="shut down in recovery", checkpoint="0/40000D0", minimum="0/5000148")
     host.after_start = "true|false|1|0/5000148"
-    answer = module.act(host.given(), check_mode=False)
-    assert answer["method"] == "restore"
-    assert answer["tried"][0].startswith("start: ")
+    return host
+
+
+def test_a_member_whose_wal_is_removed_is_restored_with_that_reason(standby: Host) -> None:
+    standby.logged = REMOVED
+    answer = module.act(standby.given(), check_mode=False)
+    assert (answer["method"], answer["tried"]) == ("restore", [f"start: {REMOVED.strip()}"])
+
+
+def test_a_deferred_restore_leaves_the_data_until_it_is_requested(standby: Host) -> None:
+    standby.logged = REMOVED
+    assert module.act(standby.given(restore="deferred"), check_mode=False)["deferred"]
+    assert "restored" not in standby.done
+    standby.done.clear()
+    assert not module.act(standby.given(restore="now"), check_mode=False)["deferred"]
+    assert standby.done == ["masked", "restored", "unmasked", "started as standby"]
+
+
+@pytest.mark.parametrize("paused", [False, True], ids=["it stops", "its replay pauses"])
+def test_a_setting_that_is_too_low_ends_the_wait_and_is_no_reason_for_a_restore(standby: Host, paused: bool) -> None:
+    standby.logged, standby.paused = TOO_LOW, paused
+    standby.after_start = "true|true|2|0/7000000" if paused else None
+    with pytest.raises(UnknownError, match="max_connections = 50 is a lower setting"):
+        module.act(standby.given(follow_timeout=3600.0), check_mode=False)
+    assert "restored" not in standby.done
+
+
+def test_a_member_is_not_restored_without_a_reason(standby: Host) -> None:
+    with pytest.raises(UnknownError, match="log gives no reason"):
+        module.act(standby.given(), check_mode=False)
+    assert "restored" not in standby.done
+
+
+@pytest.mark.parametrize("state", ["in production", "in archive recovery"])
+def test_commits_of_a_newer_timeline_are_given_up_only_with_a_reason(host: Host, state: str) -> None:
+    """The control file of a standby has not reached the timeline of its WAL."""
+    host.control = CONTROL.format(state=state, checkpoint="0/4000028", minimum="0/0")
+    if state == "in production":
+        host.control = host.control.replace("TimeLineID:       1", "TimeLineID:       3")
+    (host.data / "pg_wal" / "00000003.history").write_text(f"{HISTORY}2\t0/5000150\tfailover\n", encoding="utf-8")
+    host.segment("000000030000000000000005")
+    host.told = TOLD
+    with pytest.raises(RefusedError, match="pg-a1 has timeline 3, with 1 committed transactions") as error:
+        module.act(host.given(), check_mode=False)
+    assert (host.done, error.value.next_variables) == ([], {"resilience_lost_primary": "pg-a2"})
+    assert module.act(host.given(accept_loss="a mistake"), check_mode=False)["kept_rows"] == 2
 
 
 def test_a_member_that_does_not_stream_after_its_restore_is_an_error(host: Host) -> None:
     host.after_start, host.restore_helps = "true|false|1|0/5000148", False
-    with pytest.raises(UnknownError) as error:
+    host.logged = REMOVED
+    with pytest.raises(UnknownError, match=r"was restored but does not stream: .*already been removed") as error:
         module.act(host.given(), check_mode=False)
     assert error.value.changed is True
 
@@ -411,8 +490,9 @@ def test_a_streaming_standby_is_not_changed(host: Host) -> None:
     assert (answer["changed"], answer["method"], host.done) == (False, "none", [])
 
 
-def test_a_member_that_catches_up_is_waited_for(host: Host) -> None:
+def test_a_member_that_catches_up_is_waited_for(host: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     host.server = "true|false|1|0/5000000"
+    monkeypatch.setattr(fencing, "undo_host", lambda *_given, **_more: setattr(host, "server", host.after_start))
     answer = module.act(host.given(), check_mode=False)
     assert (answer["changed"], answer["method"]) == (False, "wait")
     assert "masked" not in host.done

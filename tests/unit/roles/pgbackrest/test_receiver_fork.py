@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import rejoin
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import upstream
 from tests.unit.real_cluster import PROGRAMS
 from tests.unit.roles.pgbackrest.test_receive_wal import receive_wal
 from tests.unit.server_copies import PATIENT, PORT, Server, first_server
@@ -249,6 +249,6 @@ def test_a_member_that_was_away_too_long_gets_a_new_slot(lost: Server) -> None:
     lost.sql("CHECKPOINT")
     state = "SELECT wal_status IS DISTINCT FROM 'lost' FROM pg_replication_slots WHERE slot_name = 'pg_b1'"
     assert lost.sql(state) == "f"
-    primary = rejoin.Primary("pg-a1", str(lost.folder), PORT, "postgres", str(lost.bin), "postgres", run)
+    primary = upstream.Primary("pg-a1", str(lost.folder), PORT, "postgres", str(lost.bin), "postgres", run)
     primary.renew_slot("pg_b1")
     assert lost.sql(state) == "t"

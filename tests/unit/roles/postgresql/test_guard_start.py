@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The start guard prevents that a former primary starts as a second one.
 
-It runs like in systemd, with simulated health agents.
+Health agents, other members and repositories are simulated.
 """
 
 from __future__ import annotations
@@ -11,16 +11,20 @@ from __future__ import annotations
 import http.server
 import importlib.util
 import json
-import os
 import socket
-import subprocess
-import sys
 import threading
 import time
+import types
 import typing as t
 from pathlib import Path
 
 import pytest
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
+    MEMBER,
+    REPOSITORY,
+    Witness,
+)
 
 PROGRAM = Path(__file__).resolve().parents[4] / "roles/postgresql/files/guard_start.py"
 
@@ -59,34 +63,53 @@ def agent() -> t.Iterator[t.Callable[[int], Agent]]:
         one.close()
 
 
-def start(
-    folder: Path, port: int, *signals: str, peers: t.Sequence[str] = ("127.0.0.1",), timeout: float | None = 20
-) -> tuple[int, str, float]:
-    """Return exit code, standard error and seconds. ``timeout``: for each request; None: as in systemd."""
-    for name in signals:
-        (folder / name).touch()
-    names = [{"name": "pg-a1", "address": "192.0.2.1"}]
-    names += [{"name": f"pg-{number}", "address": address} for number, address in enumerate(peers)]
-    descriptor = folder / "member.json"
-    descriptor.write_text(json.dumps({"name": "pg-a1", "data_dir": str(folder), "peers": names}), "utf-8")
-    began = time.monotonic()
-    done = subprocess.run(
-        [sys.executable, str(PROGRAM), f"--descriptor={descriptor}", f"--health-port={port}",
-         *([] if timeout is None else [f"--timeout={timeout}"])],
-        capture_output=True, text=True, check=False, timeout=60,
-    )  # fmt: skip
-    return done.returncode, done.stderr, time.monotonic() - began
+class Guard:
+    """The program as a module, on a member of timeline 9."""
+
+    def __init__(self, folder: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+        spec = importlib.util.spec_from_file_location("guard_start", PROGRAM)
+        assert spec is not None and spec.loader is not None
+        self.module: t.Any = importlib.util.module_from_spec(spec)
+        spec.loader.exec_module(self.module)
+        self.folder, self.capsys, self.boots = folder, capsys, False
+        #: For each round of questions, the timelines of two members and two repositories.
+        self.rounds: list[tuple[int | None, ...]] = [(None, None, None, None)]
+        control = types.SimpleNamespace(timeline=8, min_recovery_timeline=9, system_id="77")
+        monkeypatch.setattr(self.module.controldata_facts, "read", lambda *_given, **_more: control)
+        monkeypatch.setattr(self.module.history_facts, "witnesses", self.witnesses)
+        monkeypatch.setattr(self.module, "booting", lambda: self.boots)
+        monkeypatch.setattr(self.module, "RETRY_SECONDS", 0)
+
+    def witnesses(self, *_given: t.Any) -> list[Witness]:
+        names = {"pg-0": MEMBER, "pg-1": MEMBER, "repository 1": REPOSITORY, "repository 2": REPOSITORY}
+        return [Witness(*one, timeline) for one, timeline in zip(names.items(), self.rounds.pop(0), strict=True)]
+
+    def start(self, port: int = 1, *options: str, peers: t.Sequence[str] = ("127.0.0.1",)) -> tuple[int, str]:
+        names = [{"name": "pg-a1", "address": "192.0.2.1"}]
+        names += [{"name": f"pg-{number}", "address": address} for number, address in enumerate(peers)]
+        member = {"name": "pg-a1", "data_dir": str(self.folder), "unit": "postgresql@17-main", "peers": names}
+        (self.folder / "member.json").write_text(json.dumps(member), "utf-8")
+        places = [f"--descriptor={self.folder}/member.json", f"--accepted={self.folder}/accepted"]
+        return self.module.main([*places, f"--health-port={port}", *options]), self.capsys.readouterr().err
 
 
-def test_a_former_primary_stays_down_while_another_one_exists(tmp_path: Path, agent: t.Callable[[int], Agent]) -> None:
-    code, words, _seconds = start(tmp_path, agent(200).port)
+@pytest.fixture
+def guard(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Guard:
+    return Guard(tmp_path, monkeypatch, capsys)
+
+
+@pytest.mark.parametrize("signal", ["none", "recovery.signal"])
+def test_a_member_stays_down_while_another_one_is_primary(
+    guard: Guard, agent: t.Callable[[int], Agent], signal: str
+) -> None:
+    (guard.folder / signal).touch()
+    code, words = guard.start(agent(200).port, peers=("no-such-host.invalid", "127.0.0.1"))
     assert code == 1
-    assert "pg-0 is the primary now" in words
-    assert "rejoin" in words
+    assert "pg-1 is the primary now" in words and "rejoin" in words
 
 
 def test_a_busy_primary_is_found(
-    tmp_path: Path, agent: t.Callable[[int], Agent], monkeypatch: pytest.MonkeyPatch
+    guard: Guard, agent: t.Callable[[int], Agent], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     busy = agent(200)
     handler: t.Any = busy.server.RequestHandlerClass
@@ -97,111 +120,62 @@ def test_a_busy_primary_is_found(
         answer(request)
 
     monkeypatch.setattr(handler, "do_GET", answer_late)
-    assert start(tmp_path, busy.port, timeout=None)[0] == 1
+    assert guard.start(busy.port)[0] == 1
 
 
-def test_the_only_primary_starts_again(tmp_path: Path, agent: t.Callable[[int], Agent]) -> None:
-    assert start(tmp_path, agent(503).port)[:2] == (0, "")
+def test_the_only_primary_starts_again(guard: Guard, agent: t.Callable[[int], Agent]) -> None:
+    guard.rounds = [(9, 8, 9, 0)]
+    assert guard.start(agent(503).port) == (0, "")
 
 
-def test_a_standby_always_starts(tmp_path: Path, agent: t.Callable[[int], Agent]) -> None:
-    assert start(tmp_path, agent(200).port, "standby.signal")[:2] == (0, "")
+def test_a_standby_always_starts(guard: Guard, agent: t.Callable[[int], Agent]) -> None:
+    (guard.folder / "standby.signal").touch()
+    assert guard.start(agent(200).port) == (0, "")
 
 
-def test_a_restored_member_that_would_become_primary_checks_the_others(
-    tmp_path: Path, agent: t.Callable[[int], Agent]
-) -> None:
-    assert start(tmp_path, agent(200).port, "recovery.signal")[0] == 1
+def test_a_restore_may_choose_an_older_timeline(guard: Guard) -> None:
+    (guard.folder / "recovery.signal").touch()
+    guard.rounds = [(10, 10, 10, 10)]
+    assert guard.start() == (0, "")
 
 
-def test_a_cluster_that_was_completely_off_starts(tmp_path: Path) -> None:
-    with socket.socket() as unused:
-        unused.bind(("127.0.0.1", 0))
-        assert start(tmp_path, unused.getsockname()[1])[0] == 0
+@pytest.mark.parametrize(("known", "who"), [((None, 10, 9, 9), "pg-1"), ((9, None, None, 10), "repository 2")])
+def test_a_replaced_primary_stays_down_while_its_successor_is_off(guard: Guard, known: t.Any, who: str) -> None:
+    guard.rounds = [known]
+    code, words = guard.start()
+    assert code == 1 and f"on timeline 9, but {who} has timeline 10" in words
 
 
-def test_a_peer_without_an_answer_delays_the_start_only_by_the_timeout(tmp_path: Path) -> None:
+def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:
+    guard.rounds = [(9, 9, 10, 10)] * 2
+    (guard.folder / "accepted").write_text("a promotion by mistake\n", encoding="utf-8")
+    code, words = guard.start()
+    assert code == 0 and "The loss is accepted: a promotion by mistake" in words
+    assert guard.start()[0] == 1
+
+
+@pytest.mark.parametrize(
+    ("rounds", "patience", "code"),
+    [
+        pytest.param([(None, None, None, None)] * 3 + [(None, None, 10, None)], 0, 1, id="the first host waits"),
+        pytest.param([(None, 9, None, 9), (None, 9, 10, 9)], 600, 1, id="one answer is not enough at first"),
+        pytest.param([(9, 9, None, None)], 600, 0, id="all members are enough"),
+        pytest.param([(None, None, 9, 9)], 600, 0, id="all repositories are enough"),
+        pytest.param([(None, None, None, 9)], 0, 0, id="hosts that stay off need no person"),
+    ],
+)
+def test_at_a_boot_the_guard_waits_for_enough_answers(guard: Guard, rounds: t.Any, patience: int, code: int) -> None:
+    guard.boots, guard.rounds = True, list(rounds)
+    assert (guard.start(1, f"--patience={patience}")[0], guard.rounds) == (code, [])
+
+
+def test_silent_hosts_do_not_prevent_a_start_by_a_person(guard: Guard) -> None:
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
         silent.listen()
-        code, _words, seconds = start(
-            tmp_path, silent.getsockname()[1], peers=("127.0.0.1", "127.0.0.2", "no-such-host.invalid"), timeout=0.5
-        )
-    assert code == 0
-    assert seconds < 25
+        assert guard.start(silent.getsockname()[1], "--timeout=0.2") == (0, "")
 
 
-def test_one_primary_among_many_peers_is_found(tmp_path: Path, agent: t.Callable[[int], Agent]) -> None:
-    code, words, _seconds = start(tmp_path, agent(200).port, peers=("no-such-host.invalid", "127.0.0.1"))
-    assert code == 1
-    assert "pg-1 is the primary now" in words
-
-
-def test_a_cluster_with_one_member_starts(tmp_path: Path) -> None:
-    assert start(tmp_path, 1, peers=())[0] == 0
-
-
-def test_without_a_descriptor_the_start_is_refused(tmp_path: Path) -> None:
-    done = subprocess.run(
-        [sys.executable, str(PROGRAM), f"--descriptor={tmp_path}/none.json"],
-        capture_output=True,
-        check=False,
-        timeout=60,
-    )
-    assert done.returncode != 0
-
-
-@pytest.fixture
-def guard(monkeypatch: pytest.MonkeyPatch) -> t.Any:
-    """The program as a module, on a host that booted long ago."""
-    spec = importlib.util.spec_from_file_location("guard_start", PROGRAM)
-    assert spec is not None and spec.loader is not None
-    module = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    monkeypatch.setattr(module, "booting", lambda: False)
-    return module
-
-
-OTHERS = [{"name": "pg-b1", "address": "b1"}, {"name": "pg-b2", "address": "b2"}]
-
-
-def heard(guard: t.Any, monkeypatch: pytest.MonkeyPatch, *rounds: tuple[str, str]) -> tuple[list[str], int]:
-    """Return the guard's decision for repeated answers of the two other members, and the number of requests."""
-    asked: list[str] = []
-
-    def ask(address: str, _port: int, _timeout: float) -> str:
-        asked.append(address)
-        return rounds[asked.count(address) - 1][["b1", "b2"].index(address)]
-
-    monkeypatch.setattr(guard, "answer_of", ask)
-    found = guard.heard(OTHERS, 8008, 0.1, time.monotonic() + 60)
-    return sorted(found.values()), asked.count("b1")
-
-
-def test_a_host_without_a_network_waits_for_it_and_then_finds_the_new_primary(
-    guard: t.Any, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    rounds = [("no way", "no way"), ("no way", "no way"), ("silent", "primary")]
-    assert heard(guard, monkeypatch, *rounds) == (["primary", "silent"], 3)
-
-
-def test_a_host_that_has_just_booted_repeats_requests_without_an_answer(
-    guard: t.Any, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(guard, "booting", lambda: True)
-    assert heard(guard, monkeypatch, ("silent", "no way"), ("other", "silent"))[1] == 2
-
-
-def test_lost_members_do_not_delay_a_host_with_a_network(guard: t.Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert heard(guard, monkeypatch, ("silent", "no way"), ("primary", "primary"))[1] == 1
-
-
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to be without a network")
-def test_without_a_network_the_member_starts_after_the_time_limit(tmp_path: Path) -> None:
-    (tmp_path / "member.json").write_text(
-        json.dumps({"name": "a", "data_dir": str(tmp_path), "peers": [{"name": "b", "address": "192.0.2.9"}]})
-    )
-    began = time.monotonic()
-    argv = ["unshare", "--net", sys.executable, str(PROGRAM), f"--descriptor={tmp_path}/member.json", "--patience=2"]
-    assert subprocess.run(argv, check=False, timeout=60).returncode == 0
-    assert time.monotonic() - began >= 2
+def test_without_a_descriptor_the_start_is_refused(guard: Guard) -> None:
+    with pytest.raises(FileNotFoundError):
+        guard.module.main([f"--descriptor={guard.folder}/none.json"])

@@ -362,6 +362,13 @@ def split() -> Lab:
     )
 
 
+def replaced_primary() -> Lab:
+    """The real primary was refused its start, and the standby stays on its newer timeline."""
+    lab = Lab().stops("pg-a2", Standing.REFUSED, "Connection refused", "unknown: No such file or directory")
+    lab.members["pg-b1"] = lab.members["pg-b1"]._replace(timeline=99, receiving_from=None)
+    return lab.standby_away("pg-a2").standby_away("pg-b1").without_commits()
+
+
 def gateway_closed(component: str, reason: str) -> Lab:
     return (
         Lab()
@@ -425,6 +432,7 @@ SCENARIOS: list[tuple[str, str, Lab]] = [
     ("confirmers_lost", "", confirmers_lost()),
     ("split_brain", "before the observer looked", promoted_beside()),
     ("split_brain", "", split()),
+    ("split_brain", "a replaced primary runs alone", replaced_primary()),
     ("slot_unused", "", Lab().warns("pg-a1", "slots", "slot forgotten is inactive", "unclaimed")),
     ("receiver_lost", "", Lab().receiver_away()),
     ("gateway_down", "PgBouncer", gateway_closed("pgbouncer", "PgBouncer does not answer: Connection refused")),

@@ -243,9 +243,15 @@ def test_a_member_on_an_old_timeline_is_never_promoted() -> None:
     refused(error.value, "timeline 2")
 
 
-def test_only_suitable_members_define_the_newest_timeline() -> None:
-    paused = member("pg-b1", timeline=4, replay_paused=True)
-    assert candidate_rules.failover(cluster(LOST, A2, paused)).candidate == "pg-a2"
+@pytest.mark.parametrize(
+    "knows", [{"timeline": 4, "replay_paused": True}, {"archived_timeline": 4}], ids=["a member", "the archive"]
+)
+def test_a_newer_timeline_is_given_up_only_with_a_reason(knows: dict[str, t.Any]) -> None:
+    seen = cluster(LOST, A2, member("pg-b1", **knows))
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.failover(seen)
+    refused(error.value, "would lose all commits of timeline 4", "pg-b1 knows timeline 4")
+    assert candidate_rules.failover(seen, accept_loss="a promotion by mistake").candidate == "pg-a2"
 
 
 def test_members_of_two_clusters_are_refused() -> None:

@@ -1,0 +1,55 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Find in PostgreSQL's log why a standby does not stream, and whether other data would help. Pure."""
+
+from __future__ import annotations
+
+import re
+import typing as t
+
+#: The member's data, or its WAL, cannot reach the primary's history. A restore helps.
+OF_DATA = re.compile(
+    r"has already been removed|is not a child of this server's history|not in this server's history"
+    r"|does not contain minimum recovery point|forked off current database system|ahead of the WAL flush position"
+    r"|could not locate (?:a valid|required) checkpoint|incorrect prev-link|WAL contains references to invalid pages"
+    r"|invalid page in block|incorrect checksum in control file"
+)
+#: The host, its settings or its login are the cause, and waiting does not help. A restored member would fail, too.
+OF_HOST = re.compile(
+    r"insufficient parameter settings|is a lower setting than on the primary|authentication failed"
+    r"|no pg_hba\.conf entry|no password supplied"
+    r"|certificate verify failed|No space left on device|is behind recovery timeline"
+)
+#: The primary may accept the standby at its next attempt.
+PASSING = re.compile(r"could not connect to the primary server")
+FATAL = re.compile(r"(?:FATAL|PANIC):(?!  the database system is |  terminating )")
+#: Lines in a reason.
+MOST = 3
+
+
+class Obstacle(t.NamedTuple):
+    """``lasts``: waiting does not help. ``of_data``: a restore helps."""
+
+    reason: str
+    lasts: bool = False
+    of_data: bool = False
+
+
+def obstacle(log: str) -> Obstacle:
+    """The reason in a log of the standby's attempts. A cause that a restore cannot remove comes first."""
+    # libpq gives each member that it tried a line of its own.
+    lines = [line.strip() for line in log.splitlines()]
+    if found := _last(lines, OF_HOST):
+        return Obstacle(found, lasts=True)
+    of_data = [line for line in lines if OF_DATA.search(line)]
+    # A single wrong link is only the end of the member's own WAL.
+    if len(of_data) > 1 or any("prev-link" not in line for line in of_data):
+        since = lines[max(place for place, line in enumerate(lines) if line == of_data[-1]) :]
+        if not (_last(since, PASSING) or (_last(lines, PASSING) and "prev-link" in of_data[-1])):
+            return Obstacle(of_data[-1], lasts=True, of_data=True)
+    return Obstacle(_last(lines, FATAL) or "PostgreSQL's log gives no reason")
+
+
+def _last(lines: t.Sequence[str], pattern: re.Pattern[str]) -> str:
+    return " | ".join([line for line in lines if pattern.search(line)][-MOST:])

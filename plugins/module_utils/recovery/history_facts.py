@@ -1,0 +1,110 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Asks the other members and each repository for the newest timeline of this cluster: all at once."""
+
+from __future__ import annotations
+
+import os
+import re
+import typing as t
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
+    MEMBER,
+    REPOSITORY,
+    Witness,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstream import Primary
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import lost_repository
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import serves
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import OTHER, Client, Stanza
+
+CONFIGURATION = "/etc/pgbackrest.conf"
+#: Seconds that a repository has for each answer.
+REPOSITORY_SECONDS = 8.0
+#: In an archive, a history file, or a folder of segments. Both begin with their timeline.
+OF_TIMELINE = re.compile(r"([0-9A-F]{8})(?:\.history|[0-9A-F]{8})")
+#: The playbook failover writes these files. Their names end with the timeline.
+STATE, ACCEPTED = Path("/var/lib/fraiseql-resilience"), "accepted-loss-"
+IDENTITY = "SELECT system_identifier || ' ' || pg_walfile_name(pg_current_wal_lsn()) FROM pg_control_system()"
+
+T = t.TypeVar("T")
+
+
+def own(member: t.Mapping[str, t.Any], run: Runner) -> Source:
+    """The history of the primary on this host.
+
+    :raises CommandError: the member does not answer as a primary.
+    """
+    system_id, segment = LocalServer.of(member, run).value(IDENTITY).split()
+    timeline = int(segment[:8], 16)
+    return Source(member["name"], system_id, timeline, controldata_facts.own_history(member, timeline))
+
+
+def accepted() -> dict[str, str]:
+    """By timeline, why a failover to this member was allowed to lose the end of that timeline."""
+    found = STATE.glob(f"{ACCEPTED}*")
+    return {path.name.removeprefix(ACCEPTED): (owned_files.read(path) or "").strip() for path in found}
+
+
+def each_repository(ask: t.Callable[[int], T]) -> dict[int, T | None]:
+    """The answer of each repository that this host uses, or None. One that hangs does not delay the others."""
+
+    def answer(repo: int) -> T | None:
+        try:
+            return ask(repo)
+        except ResilienceError:
+            return None
+
+    try:
+        configuration = Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
+    except FileNotFoundError:
+        return {}
+    numbers = [number for number in lost_repository.repositories(configuration) if serves(number)]
+    with ThreadPoolExecutor(len(numbers) or 1) as pool:
+        return dict(zip(numbers, pool.map(answer, numbers), strict=True))
+
+
+def client_of(member: t.Mapping[str, t.Any], run: Runner) -> Client:
+    return Client(run, member["stanza"], user=member["os_user"], timeout=REPOSITORY_SECONDS)
+
+
+def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
+    client = client_of(member, run)
+    found = each_repository(lambda repo: _archived(client, client.info(repo), repo, system_id))
+    return [Witness(f"repository {repo}", REPOSITORY, timeline) for repo, timeline in found.items()]
+
+
+def witnesses(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
+    """The other members, then the repositories."""
+    others = [peer["name"] for peer in member["peers"] if peer["name"] != member["name"]]
+    with ThreadPoolExecutor(len(others) + 1) as pool:
+        archives = pool.submit(repositories, member, system_id, run)
+        peers = pool.map(lambda name: _peer(Primary.of(member, name, run=run), system_id), others)
+        return [*peers, *archives.result()]
+
+
+def _peer(peer: Primary, system_id: str) -> Witness:
+    try:
+        source = peer.identify()
+    except ResilienceError:
+        return Witness(peer.name, MEMBER, None)
+    return Witness(peer.name, MEMBER, source.timeline if source.system_id == system_id else 0)
+
+
+def _archived(client: Client, stanza: Stanza, repo: int, system_id: str) -> int | None:
+    if stanza.repository(repo).code == OTHER:
+        return None
+    database, archive = stanza.present(repo), stanza.archive(repo)
+    if database is None or archive is None or str(database.system_id) != system_id:
+        return 0
+    names = client.files(repo, f"archive/{stanza.name}/{archive.name}", recurse=False)
+    return max((int(found[1], 16) for found in map(OF_TIMELINE.fullmatch, names) if found), default=0)

@@ -1,0 +1,117 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The newest history wins: judge a primary by what other hosts know, and the rows that a rejoin sets aside. Pure."""
+
+from __future__ import annotations
+
+import typing as t
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
+
+MEMBER, RECEIVER, REPOSITORY = "member", "receiver", "repository"
+
+Record = t.Mapping[str, t.Any]
+
+
+class Witness(t.NamedTuple):
+    """A member, pg_receivewal or a repository, and the newest timeline of this cluster that it knows.
+
+    ``timeline``: None if it gives no answer, 0 if it knows no timeline.
+    ``commits``: transactions on that timeline that changed data; None if they cannot be counted.
+    """
+
+    name: str
+    kind: str
+    timeline: int | None
+    commits: int | None = None
+
+    def __str__(self) -> str:
+        counted = f", with {self.commits} committed transactions" if self.commits else ""
+        return f"{self.name} has timeline {self.timeline}{counted}"
+
+
+def newer(timeline: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
+    return [one for one in witnesses if (one.timeline or 0) > timeline]
+
+
+def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
+    """Whether enough witnesses have answered for the start of a primary.
+
+    A replaced primary is known to its successor, and to the archive. So all members, or all repositories, are enough.
+    With hosts that stay off, one witness must do.
+    """
+    members, repositories = (
+        [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY)
+    )
+    return all(members) or (bool(repositories) and all(repositories)) or (impatient and any(members + repositories))
+
+
+def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[str]) -> list[Witness]:
+    """The witnesses whose commits would be lost if the cluster went on with its primary.
+
+    A newer timeline that only the archive has may be that of a promotion by mistake. It counts if the primary cannot
+    acknowledge commits yet, or if a member that may have written it cannot be asked.
+
+    :param found: members and pg_receivewal with a history of their own, and all repositories.
+    """
+    holders = [one for one in found if one.kind != REPOSITORY and one.commits != 0]
+    empty = {one.timeline for one in found if one.commits == 0}
+    archived = [
+        one for one in newer(cluster["timeline"], found) if one.kind == REPOSITORY and one.timeline not in empty
+    ]
+    blocked = any(one["code"] == "no_synchronous_standby" for one in cluster["hazards"])
+    return holders + (archived if holders or blocked or unasked else [])
+
+
+def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness]) -> RefusedError:
+    """The error for a primary that lacks what ``witnesses`` have. Its command never gives up commits."""
+    lacking = f"{primary} runs as primary on timeline {timeline}, but {'; '.join(map(str, witnesses))}"
+    message = f"{lacking}. {primary} lacks that history, and clients may have been told that its commits are safe"
+    accept = "give up these commits with -e resilience_accept_loss=<reason>; their rows are then set aside"
+    if not newer(timeline, witnesses):
+        return RefusedError(message, next_step=f"ask the owner of the data. To keep {primary} as primary, {accept}")
+    return RefusedError(
+        message,
+        next_step=f"if a failover has replaced {primary}, the command below fences it and makes the newest history"
+        f" primary again. If that history began with a promotion by mistake, {accept}",
+        next_playbook="runbooks.split_brain.respond",
+        next_variables={"resilience_lost_primary": primary},
+    )
+
+
+def set_aside(kept: t.Sequence[Record], forks: t.Collection[str], accepted: Record, reason: str) -> Check:
+    """Judge the rows that a rejoin has set aside.
+
+    :param kept: results of the module rejoin, and rows of pg_receivewal in the same form.
+    :param forks: the positions after which pg_receivewal had confirmed WAL that the primary lacks.
+    :param accepted: by timeline, the reason why a failover was allowed to lose the end of that timeline.
+    :param reason: why this run may lose commits.
+    """
+    kept = [one for one in kept if one.get("kept") or one.get("kept_changes")]
+    # A standby with the same WAL may have confirmed these commits.
+    confirmed = {*forks, *(one.get("fork_lsn") for one in kept if one["kept_changes"] and not one.get("waited"))}
+    lines, verdict = [], Verdict.PASSED
+    for one in kept:
+        why = reason or accepted.get(str(one.get("timeline")))
+        if not one["kept_changes"]:
+            meaning = "no transaction there changed data"
+        elif why:
+            meaning = f"the loss is accepted: {why}"
+        elif one.get("waited") and one.get("fork_lsn") not in confirmed:
+            meaning = "no synchronous standby had confirmed them"
+        else:
+            meaning, verdict = "clients may have been told that they are committed", Verdict.UNKNOWN
+        lines.append(f"{_counted(one)}; {meaning}")
+    return Check("no_acknowledged_row_set_aside", verdict, ". ".join(lines) or "no row was set aside")
+
+
+def _counted(one: Record) -> str:
+    if not one["kept"]:
+        return f"{one['kept_transactions']} transactions that only {one['name']} had are dropped without a copy"
+    where = f"set aside in {one['kept']} on {one['name']}"
+    if one["kept_rows"] is None:
+        return f"WAL with an unknown number of rows is {where}"
+    transactions = f" of {one['kept_transactions']} transactions" if "kept_transactions" in one else ""
+    return f"{one['kept_rows']} rows{transactions} are {where}"

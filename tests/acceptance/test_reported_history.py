@@ -1,0 +1,112 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The newest history wins, whichever host boots first. A rejoin reads why a standby fails before it replaces data."""
+
+from __future__ import annotations
+
+import contextlib
+import subprocess
+from pathlib import Path
+
+import pytest
+from lab_hosts import Lab, eventually
+
+SECONDS = 600
+MEMBER = '$(grep -oP \'"{}": "\\K[^"]+\' /etc/fraiseql-resilience/member.json)'
+UNIT, DATA = MEMBER.format("unit"), MEMBER.format("data_dir")
+ROWS = "SELECT count(*) FROM acknowledged"
+
+
+def switch(lab: Lab, verb: str, *hosts: str) -> None:
+    for process in [subprocess.Popen(lab.podman(host, verb), stdout=subprocess.DEVNULL) for host in hosts]:
+        assert process.wait(120) == 0
+
+
+def answer(lab: Lab, host: str, command: str) -> str:
+    """The output of a command; empty if it fails, or if the host does not answer yet."""
+    with contextlib.suppress(RuntimeError):
+        done = lab.on(host).run(command)
+        return done.stdout.strip() if done.rc == 0 else ""
+    return ""
+
+
+def guard_says(lab: Lab, host: str, words: str) -> bool:
+    return eventually(lambda: words in answer(lab, host, f"journalctl --boot --unit {UNIT}"), seconds=120)
+
+
+def in_recovery(lab: Lab, host: str) -> str:
+    return answer(lab, host, "cd / && runuser -u postgres -- psql -XAtc 'SELECT pg_is_in_recovery()'")
+
+
+def succeeded(lab: Lab, playbook: str, folder: Path, **variables: str) -> str:
+    played = lab.play(playbook, folder, seconds=SECONDS, **variables)
+    assert played.rc == 0, played.said[-4000:]
+    return played.said
+
+
+@pytest.mark.reported("ha-1")
+def test_a_replaced_primary_that_boots_first_costs_no_row(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, old, hosts = fresh_lab, fresh_lab.primary, fresh_lab.group("lab")
+    switch(lab, "kill", old)
+    succeeded(lab, "failover", tmp_path)
+    [new] = [name for name in lab.members if name != old and in_recovery(lab, name) == "f"]
+    lab.sql(new, "CREATE TABLE acknowledged AS SELECT generate_series(1, 500)")
+    switch(lab, "kill", *(name for name in hosts if name != old))
+
+    switch(lab, "start", old)
+    assert guard_says(lab, old, "waits for an answer")
+    switch(lab, "start", *(name for name in hosts if name not in (old, new)))
+    assert guard_says(lab, old, "another member has replaced it")
+    assert in_recovery(lab, old) == ""
+
+    # A person starts it anyway, and then the real primary boots.
+    lab.said(old, f"echo a mistake > /run/resilience-accept-loss && systemctl start {UNIT}")
+    switch(lab, "start", new)
+    assert guard_says(lab, new, f"{old} is the primary now")
+    detected = succeeded(lab, "detect", tmp_path)
+    assert "resilience_runbook=split_brain" in detected and f"has replaced {old}" in detected, detected[-3000:]
+    refused = lab.play("runbooks.confirmers_lost.respond", tmp_path, seconds=SECONDS)
+    assert refused.rc != 0 and f"{new} has timeline" in refused.said, refused.said[-3000:]
+    assert "runbooks.split_brain.respond" in refused.said and f"resilience_lost_primary={old}" in refused.said
+
+    succeeded(lab, "runbooks.split_brain.respond", tmp_path, lost_primary=old)
+    assert lab.primary == new
+    assert eventually(lambda: [lab.value(name, ROWS) for name in lab.members] == ["500"] * 3, seconds=60)
+
+
+@pytest.mark.parametrize("off", [(), ("repo-a", "store-b")], ids=["every host", "without the repositories"])
+def test_a_cold_start_needs_no_person(fresh_lab: Lab, off: tuple[str, ...]) -> None:
+    lab, primary, hosts = fresh_lab, fresh_lab.primary, fresh_lab.group("lab")
+    switch(lab, "kill", *hosts)
+    switch(lab, "start", *(name for name in hosts if name not in off))
+    assert eventually(lambda: in_recovery(lab, primary) == "f", seconds=120)
+
+
+@pytest.mark.reported("ha-16")
+def test_a_standby_is_not_built_from_the_backup_of_an_abandoned_timeline(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, primary = fresh_lab, fresh_lab.primary
+    lab.sql("pg-b1", "SELECT pg_promote()")
+    lab.sql("pg-b1", "CREATE TABLE mistaken AS SELECT generate_series(1, 7) AS n")
+    lab.said("pg-b1", "cd / && runuser -u postgres -- pgbackrest --stanza=lab --repo=2 --type=full --start-fast backup")
+    lab.said("pg-b1", f"systemctl stop {UNIT}")
+    refused = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert refused.rc != 0 and "with 1 committed transactions" in refused.said, refused.said[-3000:]
+    said = succeeded(lab, "rejoin", tmp_path, accept_loss="a mistake")
+    assert "7 rows of " in said and "the loss is accepted: a mistake" in said, said[-3000:]
+
+    lab.said("pg-b1", f"systemctl stop {UNIT} && find {DATA} -mindepth 1 -delete")
+    with lab.frozen("repo-a"):
+        succeeded(lab, "rejoin", tmp_path)
+        assert lab.value("pg-b1", "SELECT status FROM pg_stat_wal_receiver") == "streaming"
+    assert (lab.primary, lab.value("pg-b1", "SELECT to_regclass('mistaken') IS NULL")) == (primary, "t")
+
+
+def test_a_setting_that_is_too_low_ends_a_rejoin_without_a_restore(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, standbys = fresh_lab, fresh_lab.standbys
+    for name in standbys:
+        lab.sql(name, "ALTER SYSTEM SET max_connections = 50")
+        lab.said(name, f"systemctl stop {UNIT} && touch {DATA}/not-restored")
+    failed = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert failed.rc != 0 and "max_connections = 50 is a lower setting" in failed.said, failed.said[-3000:]
+    assert all(answer(lab, name, f"ls {DATA}/not-restored") for name in standbys)

@@ -1,0 +1,91 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Which histories stop a rejoin, and which rows that it sets aside change its verdict."""
+
+from __future__ import annotations
+
+import typing as t
+
+import pytest
+
+from ansible_collections.fraiseql.resilience.plugins.filter.history_problem import history_problem
+from ansible_collections.fraiseql.resilience.plugins.filter.rows_set_aside import rows_set_aside
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
+    MEMBER,
+    RECEIVER,
+    REPOSITORY,
+    Witness,
+    have_spoken,
+)
+
+ARCHIVED = Witness("repository 1", REPOSITORY, 10)
+SPLIT = "runbooks.split_brain.respond"
+
+
+def problem(*found: Witness, blocked: bool = False, unasked: t.Sequence[str] = ()) -> dict[str, t.Any]:
+    cluster = {"primary": "pg-a2", "timeline": 9, "hazards": [{"code": "no_synchronous_standby"}] * blocked}
+    return history_problem([{"witnesses": [one._asdict() for one in found]}, {"unreachable": True}], cluster, unasked)
+
+
+@pytest.mark.parametrize(
+    "holder", [Witness("pg-a1", MEMBER, 10, 500), Witness("pg-a1", MEMBER, 10), Witness("repo-a", RECEIVER, 10)]
+)
+def test_a_newer_history_stops_the_run_and_the_command_keeps_it(holder: Witness) -> None:
+    found = problem(holder)
+    assert f"{holder.name} has timeline 10" in found["message"] and found["replaced"]
+    assert (found["next_playbook"], found["next_variables"]) == (SPLIT, {"resilience_lost_primary": "pg-a2"})
+
+
+def test_commits_on_a_side_timeline_count_although_the_primary_has_a_higher_number() -> None:
+    found = problem(Witness("pg-a1", MEMBER, 8, 500))
+    assert "resilience_accept_loss" in found["next_step"]
+    assert not found["replaced"] and "next_variables" not in found
+
+
+def test_a_timeline_that_only_the_archive_has_counts_if_it_may_be_the_successors() -> None:
+    assert problem(ARCHIVED) == {}
+    assert problem(ARCHIVED, blocked=True)["replaced"]
+    assert problem(ARCHIVED, unasked=["pg-a1"])["replaced"]
+
+
+def test_a_promotion_without_commits_and_a_silent_repository_stop_nothing() -> None:
+    assert problem(ARCHIVED, Witness("pg-b1", MEMBER, 10, 0), blocked=True) == {}
+    assert problem(Witness("repository 2", REPOSITORY, None), blocked=True) == {}
+
+
+def test_a_single_member_waits_for_no_repository() -> None:
+    assert have_spoken([Witness("repository 1", REPOSITORY, None)], impatient=False)
+
+
+KEPT = {
+    "kept": "/d/1", "kept_rows": 500, "kept_transactions": 7, "kept_changes": True, "fork_lsn": "0/50", "timeline": 9,
+}  # fmt: skip
+WAITED = {**KEPT, "waited": True}
+
+
+@pytest.mark.parametrize(
+    ("members", "history", "reason", "verdict"),
+    [
+        pytest.param({"a": KEPT}, {}, "", "unknown", id="the primary acknowledged commits alone"),
+        pytest.param({"a": KEPT}, {}, "a mistake", "passed", id="this run accepts the loss"),
+        pytest.param({"a": KEPT}, {"accepted": {"9": "dark"}}, "", "passed", id="the failover accepted it"),
+        pytest.param({"a": KEPT}, {"accepted": {"3": "dark"}}, "", "unknown", id="another failover accepted a loss"),
+        pytest.param({"a": WAITED}, {}, "", "passed", id="no standby confirmed them"),
+        pytest.param({"a": WAITED}, {"forks": ["0/50"]}, "", "unknown", id="pg_receivewal confirmed them"),
+        pytest.param({"a": WAITED, "b": KEPT}, {}, "", "unknown", id="a standby confirmed them"),
+    ],
+)
+def test_rows_that_are_set_aside_are_counted_and_judged(
+    members: t.Any, history: t.Any, reason: str, verdict: str
+) -> None:
+    check = rows_set_aside({**members, "new": {}}, {}, [history], reason)
+    assert check["verdict"] == verdict
+    assert check["reason"].startswith("500 rows of 7 transactions are set aside in /d/1 on a; ")
+
+
+def test_commits_without_a_copy_and_rows_of_pg_receivewal_count_too() -> None:
+    assert rows_set_aside({"a": {**KEPT, "kept": None}}, {}, [], "")["verdict"] == "unknown"
+    check = rows_set_aside({}, {"host": "repo-a", "kept": "/r.kept", "rows": {"/r/1": 3}}, [], "")
+    assert check["verdict"] == "unknown" and check["reason"].startswith("3 rows are set aside in /r/1 on repo-a")
+    assert rows_set_aside({"a": {"kept": None}}, {"kept": "/r.kept"}, [], "")["reason"] == "no row was set aside"
