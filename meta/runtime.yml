@@ -15,6 +15,7 @@ action_groups:
     - certificate_info
     - client_write_info
     - cluster_info
+    - commit_wait
     - configuration
     - confirmation
     - contact_trial
@@ -92,6 +93,8 @@ plugin_routing:
     client_write_info:
       action_plugin: fraiseql.resilience.require
     cluster_info:
+      action_plugin: fraiseql.resilience.require
+    commit_wait:
       action_plugin: fraiseql.resilience.require
     configuration:
       action_plugin: fraiseql.resilience.require

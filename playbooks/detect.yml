@@ -68,7 +68,8 @@
         message: >-
           No observer could read the cluster's state, so the problem is unknown: {{ reasons | join('; ') | default('no observer can be reached', true) }}
         next_step: >-
-          check the connections from this machine to the observers, and from the observers to the members, then run this command again
+          check the connections from this machine to the observers, and from the observers to the members, then run this command again. If the
+          observer is lost for good, replace it: give a new host its name and address, and run the playbook site
         next_variables: {}
       vars:
         reasons: "{{ detection.unseen | default(told | selectattr('msg', 'defined') | map(attribute='msg') | list) }}"

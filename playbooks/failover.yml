@@ -20,23 +20,36 @@
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"
     unprotected: /var/lib/fraiseql-resilience/unprotected
-    repository_lost: >-
-      {{ (resilience_lost_region | default('', true) | string | length > 0
-          and hostvars[repository].resilience_region | default('') | string == resilience_lost_region | string)
-         or left_out.stat.exists | default(false) }}
+    in_lost_region: >-
+      {{ resilience_lost_region | default('', true) | string | length > 0
+         and hostvars[repository].resilience_region | default('') | string == resilience_lost_region | string }}
+    repository_away: "{{ in_lost_region or repository_asked.unreachable | default(false) }}"
+    repository_lost: "{{ repository_away or left_out.stat.exists | default(false) }}"
+    protection: "{{ hostvars[groups['resilience_members_' ~ resilience_cluster] | first].resilience_protection | default('sync') }}"
     # Of two copies of the same WAL, use the longer one.
     carried: >-
-      {{ (([] if repository_lost else [received]) + [ahead]) | selectattr('packed', 'defined')
+      {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
          | sort(attribute='ahead_bytes') | last | default({}) }}
   tasks:
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
+        silent_within: "{{ 0 if resilience_lost_primary | default('', true) or resilience_lost_region | default('', true) else 6 }}"
       register: cluster
 
-    # Later checks of the cluster leave these members out.
-    - name: Store in a variable which members do not answer
+    # Later checks of the cluster do not wait for these members.
+    - name: Store in a variable which members cannot follow a new primary
       ansible.builtin.set_fact:
-        missing: "{{ cluster.members | selectattr('standing', 'in', ['unseen', 'refused', 'stalled']) | map(attribute='name') }}"
+        missing: >-
+          {{ (cluster.members | selectattr('standing', 'in', ['unseen', 'refused', 'stalled']) + cluster.members | selectattr('replay_paused'))
+             | map(attribute='name') }}
+
+    - name: Check whether the repository host answers
+      fraiseql.resilience.shell_info:
+        cmd: "true"
+      delegate_to: "{{ repository }}"
+      ignore_unreachable: true
+      register: repository_asked
+      when: not in_lost_region
 
     - name: Let Patroni fail over to a standby
       ansible.builtin.include_tasks: tasks/engine_patroni/failed_over.yml
@@ -51,13 +64,23 @@
         - name: Choose the member to promote
           fraiseql.resilience.candidate_info:
             operation: failover
-            cluster: "{{ cluster }}"
+            cluster: "{{ cluster | combine({'receivers': []} if repository_away else {}) }}"
+            protection: "{{ protection }}"
             wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             lost: "{{ resilience_lost_primary | default(omit, true) }}"
             rpo_seconds: "{{ (resilience_objectives | default({})).rpo_seconds | default(300) }}"
             accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
             lost_region: "{{ resilience_lost_region | default(omit, true) }}"
           register: plan
+
+        - name: Check that the WAL of pg_receivewal is within reach
+          fraiseql.resilience.require:
+            that: in_lost_region or not repository_away or cluster.receivers | length == 0 or resilience_accept_loss | default('') != ''
+            message: >-
+              pg_receivewal on {{ repository }} may hold acknowledged rows that {{ plan.candidate }} does not have, and Ansible cannot reach
+              {{ repository }}. The WAL of {{ plan.candidate }} ends at {{ plan.candidate_lsn }}. No member was promoted
+            next_step: repair the connection to {{ repository }}, or accept the loss with -e resilience_accept_loss=<reason>
+            next_variables: {resilience_accept_loss: "{{ repository }} does not answer"}
 
         - name: Add the member to promote to the plan in AWX
           ansible.builtin.include_tasks: tasks/awx_candidate.yml
@@ -89,7 +112,7 @@
 
         - name: Copy WAL from pg_receivewal to the chosen standby
           ansible.builtin.include_tasks: tasks/received_wal_carried.yml
-          when: not repository_lost
+          when: not repository_away
 
         - name: Copy WAL from another standby to the chosen standby
           ansible.builtin.include_tasks: tasks/standby_wal_carried.yml
@@ -99,14 +122,14 @@
             msg: >-
               {{ plan.msg }}; {{ fence.proof or 'NOT FENCED' }}; {{ carried.ahead_bytes ~ ' bytes of WAL come from ' ~ carried.holder
               if carried.ahead_bytes | default(0) > 0 else 'no other host has more WAL' }}{{
-              '; pg_receivewal on ' ~ repository ~ ' is lost with its region' if repository_lost else '' }}
+              '; the repository host ' ~ repository ~ ' is lost' ~ (' with its region' if in_lost_region else '') if repository_away else '' }}
           when: ansible_check_mode
 
         - name: End the failover here in check mode
           ansible.builtin.meta: end_play
           when: ansible_check_mode
 
-        - name: Stop archiving WAL to the repository of the lost region
+        - name: Stop archiving WAL to the lost repository host
           fraiseql.resilience.pgbackrest_repository:
             stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
             repo: 1
@@ -115,6 +138,12 @@
           delegate_to: "{{ plan.candidate | default(repository) }}"
           # If repository 1 is the only one, it is not left out. The promotion then tries for a minute to read it.
           when: repository_lost and hostvars[plan.candidate].pgbackrest_s3_endpoint | default('') | length > 0
+
+        - name: Let commits go on if no synchronous standby is left
+          ansible.builtin.include_tasks: tasks/commits_released.yml
+          vars:
+            alone: "{{ plan.candidate }}"
+          when: plan.commits == 'alone'
 
         - name: Record when the promotion was requested
           fraiseql.resilience.rto_timer:
@@ -148,20 +177,41 @@
           when: resilience_accept_loss | default('', true) | length > 0
 
     # Also if this run did not detach it: an earlier run may have detached it before it was killed.
-    - name: Connect pg_receivewal to the new primary
-      fraiseql.resilience.received_wal:
-        state: attached
-      delegate_to: "{{ repository }}"
-      # The operator may have accepted that pg_receivewal is lost. The next tasks then say what is missing.
-      ignore_unreachable: true
-      when: cluster.engine == 'manual' and not repository_lost
+    - name: Connect pg_receivewal to the new primary, or report why not
+      when: cluster.engine == 'manual' and not repository_away
+      block:
+        - name: Connect pg_receivewal to the new primary
+          fraiseql.resilience.received_wal:
+            state: attached
+          delegate_to: "{{ repository }}"
+          ignore_unreachable: true
+          register: attached
+      rescue:
+        - name: Report why pg_receivewal does not start
+          ansible.builtin.debug:
+            var: attached.msg
+
+    # The playbook rejoin brings these back when their hosts return.
+    - name: Store in a variable what the new primary has to do without
+      ansible.builtin.set_fact:
+        absent: >-
+          {{ missing | union(plan.lost | default([]) | map(attribute='name')) | difference([taken_over.primary | default('')])
+             + (cluster.receivers if repository_away else []) }}
+
+    - name: Make sure that clients can commit
+      ansible.builtin.include_tasks: tasks/commits_resumed.yml
+      vars:
+        gone: "{{ absent }}"
+
+    - name: Do without a pg_receivewal that has not connected
+      ansible.builtin.set_fact:
+        absent: "{{ absent + connected.receivers }}"
+      when: "'receiver_away' in connected.hazards | map(attribute='code')"
 
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
-        # The playbook rejoin brings the lost members back when their hosts return.
-        gone: >-
-          {{ plan.lost | map(attribute='name') if plan.candidate is defined else missing }}
+        gone: "{{ absent }}"
 
     - name: Check that a repository is available for a backup
       fraiseql.resilience.require:
@@ -189,4 +239,14 @@
       when: not nested
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"
-        not_tested: "{{ ['The outage before this run, and commits that were acknowledged before it'] + plan.not_tested | default([]) }}"
+        not_tested: >-
+          {{ ['The outage before this run, and commits that were acknowledged before it'] + plan.not_tested | default([])
+             + cluster.hazards | map(attribute='detail') }}
+
+    - name: Show the result of the failover
+      ansible.builtin.debug:
+        msg: >-
+          {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
+          {% for hazard in cluster.hazards %}WARNING: {{ hazard.detail }}. {% endfor %}
+          {{ 'Next: when %s can run again, run the playbook rejoin.' | format(absent | join(' and ')) if absent else '' }}
+      when: not nested

@@ -259,10 +259,20 @@
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
     repository_lost: "{{ restore.without_repository }}"
   tasks:
+    # The observer may still know members that were removed from the inventory.
+    - name: Store in a variable which members were not restored
+      ansible.builtin.set_fact:
+        absent: "{{ cluster.members | map(attribute='name') | difference(restore.members) }}"
+
+    - name: Make sure that clients can commit
+      ansible.builtin.include_tasks: tasks/commits_resumed.yml
+      vars:
+        gone: "{{ absent + (cluster.receivers if repository_lost else []) }}"
+
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
-        gone: "{{ restore.given_up | map(attribute='name') }}"
+        gone: "{{ absent }}"
 
     - name: Create the probe's tables if the restored data lack them
       fraiseql.resilience.recovery_probe:

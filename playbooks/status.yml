@@ -57,4 +57,10 @@
       fraiseql.resilience.require:
         that: ready.verdict == 'passed'
         message: "Not every recovery check of {{ resilience_cluster }} passed. {{ ready.summary }}"
+        given: >-
+          {{ ready.status.checks | rejectattr('verdict', '==', 'passed') | rejectattr('name', 'in', ready.status.unproven)
+             | map(attribute='reason') | unique | join('; ') }}
+        next_step: >-
+          {{ 'repair the connection to the observer. If it is lost for good, replace it: give a new host its name and address, and run the '
+             ~ 'playbook site' if ready.status.engine is none else omit }}
         next_playbook: "{{ ready.status.next_playbook | default(omit, true) }}"

@@ -26,6 +26,7 @@ import typing as t
 from ansible.plugins.callback import CallbackBase
 from ansible.utils.vars import load_extra_vars
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
     ResilienceError,
@@ -45,6 +46,7 @@ class CallbackModule(CallbackBase):
         super().__init__()
         self._worked = False
         self._silent: set[str] = set()
+        self._observers: set[str] = set()
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
         untrusted.guard_variables()
@@ -52,6 +54,11 @@ class CallbackModule(CallbackBase):
         given = load_extra_vars(playbook._loader)
         for name in [name for name, value in given.items() if name.startswith("resilience_") and value in (None, "")]:
             del given[name]
+
+    def v2_playbook_on_play_start(self, play: t.Any) -> None:
+        groups = play.get_variable_manager()._inventory.get_groups_dict()
+        prefix = functions_rules.group_of("observers", "")
+        self._observers = {host for name, hosts in groups.items() if name.startswith(prefix) for host in hosts}
 
     def v2_playbook_on_task_start(self, task: t.Any, is_conditional: bool) -> None:  # noqa: ARG002
         # With --tags, tasks with the tag always only prepare the work of others.
@@ -81,7 +88,7 @@ class CallbackModule(CallbackBase):
         if stats.failures:  # the failed task has said why
             self._say_if_unchanged()
         elif self._silent:
-            self._say(unreachable(sorted(self._silent)))
+            self._say(unreachable(sorted(self._silent), self._observers))
         elif not self._worked:
             self._say(nothing_done())
             # An exception would only be a warning.
@@ -107,12 +114,16 @@ def _judge(result: t.Any, *, failed: bool) -> None:
         changes.note()
 
 
-def unreachable(hosts: list[str]) -> ResilienceError:
+def unreachable(hosts: list[str], observers: set[str]) -> ResilienceError:
     names = " and ".join(hosts)
+    # Without an observer, the inventory has no cluster.
+    needed = bool(observers) and observers <= set(hosts)
+    for_good = (
+        functions_rules.REPLACE_OBSERVER if needed else "If a host is lost for good, remove it from the inventory first"
+    )
     return UnknownError(
         f"this run did not finish, because Ansible cannot reach {names}",
-        next_step=f"switch {names} on or repair the connection, then run this command again. If a host is lost for "
-        "good, remove it from the inventory first",
+        next_step=f"switch {names} on or repair the connection, then run this command again. {for_good}",
         next_variables={},
     )
 

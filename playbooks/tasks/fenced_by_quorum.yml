@@ -1,6 +1,6 @@
 ---
 # Included on the observer if the old primary could not be fenced in another way. Stops all hosts that could confirm its commits. Needs:
-# plan, repository. Registers: fence_quorum. Clients then get no acknowledgement from the old primary, but they may still read from it.
+# lost, plan, repository. Registers: fence_quorum. Clients then get no acknowledgement from the old primary, but they may still read from it.
 - name: fenced_by_quorum | Stop pg_receivewal so that it confirms no commit
   fraiseql.resilience.received_wal:
     state: detached
@@ -22,7 +22,9 @@
   fraiseql.resilience.fencing:
     member: "{{ lost.name }}"
     method: quorum
-    synchronous_standby_names: "{{ '' if protection == 'async' or not names else 'ANY %s (%s)' | format(needed, names | map('to_json') | join(', ')) }}"
+    synchronous_standby_names: >-
+      {{ '' if protection == 'async' or not names or lost.unconfirmed | default(false)
+         else 'ANY %s (%s)' | format(needed, names | map('to_json') | join(', ')) }}
     detached: "{{ receivers }}"
     candidate: "{{ plan.candidate }}"
   delegate_to: localhost

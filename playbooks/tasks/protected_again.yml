@@ -1,25 +1,52 @@
 ---
-# Included on the observer after every recovery. Waits until standbys follow and archiving works. May have: gone, the members that are
-# known to be lost (with lost members, redundancy is not complete); repository_lost (then the next backup proves archiving).
+# Included on the observer after every recovery. Waits until standbys follow and archiving works. May have: gone, the members and
+# pg_receivewal that are known to be lost (then redundancy is not complete); repository_lost (then the next backup proves archiving).
 - name: protected_again | Wait until the standbys stream from the primary
   fraiseql.resilience.cluster_info:
     without: "{{ gone | default([]) }}"
     # Archiving fails while a repository is lost, and the primary keeps the WAL for it. pg_receivewal runs on the repository's host. If
     # the only synchronous standby is lost, Patroni lets the primary continue alone. A setting of ALTER SYSTEM must not stop a recovery
     # before its backup.
-    tolerated: >-
+    tolerated: &tolerated >-
       {{ (['archiver_failing', 'receiver_away'] if repository_lost | default(false) else [])
-         + (['patroni_unconfirmed'] if gone | default([]) else []) + ['commits_unprotected'] }}
+         + (['patroni_unconfirmed'] if gone | default([]) else []) + ['commits_unprotected', 'commits_unconfirmed'] }}
     healthy_within: "{{ resilience_redundancy_timeout_seconds | default(120) }}"
   register: cluster
 
+- name: protected_again | Check that commits do not wait for lost standbys
+  fraiseql.resilience.require:
+    that: not cluster.stuck
+    message: >-
+      Clients cannot write: {{ cluster.hazards | selectattr('code', '==', 'no_synchronous_standby') | map(attribute='detail') | join }}
+    next_step: >-
+      start or replace {{ gone | default([]) | join(' and ') | default('the missing standbys', true) }}, and run the playbook rejoin. If
+      that takes too long, the runbook confirmers_lost lets commits go on without a standby
+    next_playbook: rejoin
+    changed: true
+
+- name: protected_again | Protect commits again if a recovery let them go on without a standby
+  ansible.builtin.include_tasks: commits_confirmed.yml
+  vars:
+    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    tolerated: *tolerated
+  when: cluster.primary is not none and (cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0)
+
 - name: protected_again | Check that the cluster has healthy standbys
   fraiseql.resilience.require:
-    that: cluster.verdict != 'failed' and cluster.primary is not none
+    that:
+      - cluster.verdict != 'failed' and cluster.primary is not none
+      - gone | default([]) | length > 0 or 'commits_unconfirmed' not in cluster.hazards | map(attribute='code')
     message: >-
       Clients may write again, but redundancy is not restored: {{ cluster.hazards | map(attribute='detail') | join('; ') }}
     next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
     changed: true
+
+- name: protected_again | Warn that commits are not protected
+  ansible.builtin.debug:
+    msg: "WARNING: {{ unconfirmed | join('; ') }}"
+  vars:
+    unconfirmed: "{{ cluster.hazards | selectattr('code', 'in', ['commits_unconfirmed', 'patroni_unconfirmed']) | map(attribute='detail') }}"
+  when: unconfirmed | length > 0
 
 - name: protected_again | Record when every member streamed again
   fraiseql.resilience.rto_timer:

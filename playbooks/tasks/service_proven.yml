@@ -1,11 +1,22 @@
 ---
 # Included on the observer after a recovery whose outage was not measured. Checks that clients can write through the gateway and that no
 # row is lost. The evidence says what was not measured. Needs: required_phases, not_tested.
-- name: service_proven | Start probe clients that write to the cluster
-  ansible.builtin.include_tasks: clients_watched.yml
-  vars:
-    # If this run is killed, the next run may have nothing to do and would not stop these clients.
-    longest_seconds: 60
+- name: service_proven | Start probe clients, or report that they cannot commit
+  block:
+    - name: service_proven | Start probe clients that write to the cluster
+      ansible.builtin.include_tasks: clients_watched.yml
+      vars:
+        # If this run is killed, the next run may have nothing to do and would not stop these clients.
+        longest_seconds: 60
+  rescue:
+    - name: service_proven | Report that clients cannot commit through the gateway
+      fraiseql.resilience.require:
+        that: false
+        message: >-
+          {{ cluster.primary }} is primary, but clients could not commit through the gateway:
+          {{ ansible_failed_result.msg.split(' Next: ') | first }}
+        next_playbook: detect
+        changed: true
 
 - name: service_proven | Let the probe clients write for some seconds
   ansible.builtin.wait_for:

@@ -10,11 +10,14 @@
     observer: >-
       {{ ((looked | rejectattr('status_read.cluster.primary', 'none') + looked)
           | map(attribute='inventory_hostname') + observers) | first }}
+    member: >-
+      {{ hostvars[observer].status_read.cluster.members | default([]) | map(attribute='name') | select('in', hostvars) | first | default(observer) }}
     repository: "{{ status_hosts.repositories | first | default('') }}"
   fraiseql.resilience.readiness_info:
     name: "{{ resilience_cluster }}"
     writes: "{{ hostvars[observer].status_read.writes | default(omit) }}"
     monitored: "{{ hostvars[observer].resilience_monitoring | default(false) }}"
+    protection: "{{ hostvars[member].resilience_protection | default(omit) }}"
     cluster: "{{ hostvars[observer].status_read.cluster | default(omit) }}"
     window: "{{ (hostvars[repository] | default({})).status_read.window | default(omit) }}"
     forecast: "{{ (hostvars[repository] | default({})).status_read.forecast | default(omit) }}"

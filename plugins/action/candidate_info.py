@@ -9,6 +9,7 @@ import typing as t
 
 from ansible.plugins.action import ActionBase
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import commit_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import candidate_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
@@ -32,6 +33,7 @@ class ActionModule(ActionBase):
                 "rpo_seconds": {"type": "float"},
                 "accept_loss": {"type": "str"},
                 "lost_region": {"type": "str"},
+                "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
             }
         )
         try:
@@ -42,4 +44,7 @@ class ActionModule(ActionBase):
                 plan = candidate_rules.failover(given["cluster"], given["wanted"], given["lost"], **loss)
         except ResilienceError as error:
             return advice.failure(error, task_vars or {})
-        return {"changed": False, "msg": str(plan), **plan.as_dict()}
+        result = {"changed": False, "msg": str(plan), **plan.as_dict()}
+        if given["operation"] == "failover":
+            return commit_rules.in_failover(given["cluster"], result, given["protection"])
+        return result

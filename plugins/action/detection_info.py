@@ -118,8 +118,10 @@ class ActionModule(ActionBase):
 def _next_command(
     cluster: str, ranked: list[detection_rules.Match], seen: Observation, variables: dict[str, t.Any]
 ) -> str | None:
-    """The command that runs the most likely runbook."""
-    if not ranked:
+    """The command that runs the most likely runbook, if that is likely enough. An empty observer needs site first."""
+    if seen.needs_site:
+        return advice.playbook_command("site", {}, {**variables, "resilience_cluster": cluster})
+    if not ranked or ranked[0].score <= detection_rules.THRESHOLD:
         return None
     given = {"resilience_runbook": ranked[0].book.id, "resilience_runbook_state": "run"}
     # Use no quotation marks, because a display may escape them.
@@ -183,6 +185,7 @@ def answer(
         "unexplained": list(ranked[0].unexplained) if ranked else [str(fact) for fact in seen.wrong],
         "unseen": list(seen.unseen),
         "blind": seen.blind,
+        "needs_site": seen.needs_site,
         "left_to_people": detection_rules.left_to_people(books, seen),
         **level.as_dict(),
         **refused,

@@ -37,6 +37,7 @@ class ActionModule(ActionBase):
                 "forecast": {"type": "dict"},
                 "verification_days": {"type": "float", "default": readiness_rules.VERIFICATION_DAYS},
                 "writes": {"type": "dict"},
+                "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
                 "monitored": {"type": "bool"},
                 "show": {"type": "bool", "default": True},
             }
@@ -53,6 +54,7 @@ class ActionModule(ActionBase):
             seen(given["forecast"], "recoveries"),
             given["verification_days"],
             seen(given["writes"], "gateways"),
+            given["protection"],
         )
         status = {"cluster": given["name"], **status, "monitored": given["monitored"]}
         status["evidence_problems"] = evidence.problems

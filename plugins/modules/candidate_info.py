@@ -12,7 +12,8 @@ short_description: Choose the member that replaces the primary
 description:
   - For a switchover, only a standby that streams on the primary's timeline can become primary.
   - For a failover, the member with the most WAL on the newest timeline becomes primary. Members in the lost primary's
-    region come first. The module refuses a failover while any member accepts writes.
+    region come first. The module refuses a failover while any member accepts writes or refuses the observer's login,
+    and while standbys hear from a primary that was not named as lost.
 version_added: 1.0.0
 author:
   - FraiseQL contributors (@fraiseql)
@@ -51,6 +52,11 @@ options:
         answers.
       - Transactions that only this region received are lost, so O(accept_loss) is required.
     type: str
+  protection:
+    description: The cluster's C(resilience_protection), for O(operation=failover).
+    type: str
+    choices: [async, sync, sync_strict]
+    default: sync
 """
 
 EXAMPLES = r"""
@@ -79,11 +85,19 @@ old_primary:
   type: str
   sample: pg-a1
 lost:
-  description: The members to fence. If C(ssh_answers) is true, PostgreSQL can be stopped on the host itself.
+  description:
+    - The members to fence. If C(ssh_answers) is true, PostgreSQL can be stopped on the host itself.
+    - For a failover, C(unconfirmed) says whether the member may commit without a synchronous standby.
   returned: success
   type: list
   elements: dict
   sample: [{name: pg-a1, standing: unseen, ssh_answers: false}]
+commits:
+  description: >-
+    What commits on the candidate will wait for. V(confirmed) is a synchronous standby. If none is left, they go on
+    (V(alone)) or are V(blocked). With V(asynchronous), the candidate never waits.
+  returned: for a failover
+  type: str
 lost_region:
   description: The lost region; null if there is none.
   returned: success

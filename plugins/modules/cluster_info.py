@@ -28,15 +28,22 @@ options:
     default: 1.0
   healthy_within:
     description: >-
-      Seconds to repeat the reading until the verdict is V(passed). The module returns the last reading in any case.
+      Seconds to repeat the reading until the verdict is V(passed), or until RV(stuck) is true. The module returns the
+      last reading in any case.
     type: float
     default: 0
   primary_within:
     description: Seconds to repeat the reading until exactly one member accepts writes.
     type: float
     default: 0
+  silent_within:
+    description:
+      - Seconds to repeat the reading while no primary answers, but a standby still hears from one. A standby needs
+        some seconds to notice that its primary is lost.
+    type: float
+    default: 0
   without:
-    description: Members to leave out, because they are known to be lost.
+    description: Members to leave out, because they are known to be lost. The name of a pg_receivewal is possible, too.
     type: list
     elements: str
     default: []
@@ -94,10 +101,30 @@ members:
     reading_seconds, ssh_answers, version, system_id, timeline, archived_timeline,
     written_lsn, replayed_lsn, replay_paused,
     replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, weakened,
-    logical_slots, lag_bytes.
+    logical_slots, lag_bytes, login_refused, hears_primary, unconfirmed.
   returned: success
   type: list
   elements: dict
+receivers:
+  description: The name of each pg_receivewal.
+  returned: success
+  type: list
+  elements: str
+unconfirmed:
+  description: The member that may commit without its synchronous standbys, by the observer's record; null if none may.
+  returned: success
+  type: str
+after_failover:
+  description: >-
+    For each standby that a failover would prefer, whether a synchronous standby would be left for it (V(confirmed)) or
+    not (V(alone)), or whether it never waits for one (V(asynchronous)).
+  returned: success
+  type: dict
+  sample: {pg-a2: alone}
+stuck:
+  description: Whether commits wait for standbys that cannot connect, such as those in O(without).
+  returned: success
+  type: bool
 engine:
   description: What replaces a lost primary, the playbook failover (V(manual)) or Patroni (V(patroni)).
   returned: success
@@ -128,10 +155,11 @@ import typing as t
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import state_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import life_rules, state_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import (
     longer,
     read_descriptor,
+    recorded_unconfirmed,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
@@ -140,14 +168,16 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 
 #: Seconds between two readings while waiting for a healthy cluster.
 INTERVAL = 0.5
+WAITS = ("healthy_within", "primary_within", "silent_within")
 
 
-def left_over(members: t.Sequence[dict[str, t.Any]], without: t.Collection[str]) -> list[dict[str, t.Any]]:
-    """The members to read.
+def left_over(facts: dict[str, t.Any], without: t.Collection[str]) -> dict[str, t.Any]:
+    """The description of the cluster with only the members and receivers to read.
 
-    :raises InputError: ``without`` contains a name that no member has.
+    :raises InputError: ``without`` contains another name.
     """
-    names = [one["name"] for one in members]
+    receivers = facts.get("receivers", [])
+    names = [*(one["name"] for one in facts["members"]), *receivers]
     unknown = [name for name in without if name not in names]
     if unknown:
         raise InputError(
@@ -155,7 +185,38 @@ def left_over(members: t.Sequence[dict[str, t.Any]], without: t.Collection[str])
             given=", ".join(unknown),
             possible=", ".join(names),
         )
-    return [one for one in members if one["name"] not in without]
+    return {
+        **facts,
+        "members": [one for one in facts["members"] if one["name"] not in without],
+        "receivers": [name for name in receivers if name not in without],
+    }
+
+
+def awaited(result: dict[str, t.Any]) -> list[str]:
+    """The options whose condition this reading does not meet yet."""
+    leaderless = result["primary"] is None
+    unmet = {
+        "healthy_within": result["verdict"] != Verdict.PASSED.value and not result["stuck"],
+        "primary_within": leaderless,
+        "silent_within": leaderless and bool(life_rules.hearing(result["members"])),
+    }
+    return [option for option, waits in unmet.items() if waits]
+
+
+def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
+    facts = left_over(read_descriptor(params["descriptor"]), params["without"])
+    deadlines = {option: Deadline(params[option]) for option in WAITS}
+    timeout = params["timeout"]
+    with Wait(max(params[option] for option in WAITS)) as wait:
+        while True:
+            members, engine = state_facts.read(facts, timeout, run)
+            result = state_facts.as_result(facts, members, engine, params["tolerated"], params["counted"])
+            left = max((deadlines[option].left() for option in awaited(result)), default=0)
+            if not left:
+                return {**result, "unconfirmed": recorded_unconfirmed()}
+            wait.tell("; ".join(hazard["detail"] for hazard in result["hazards"]))
+            timeout = min(longer(timeout, members), max(timeout, left))
+            time.sleep(min(INTERVAL, left))
 
 
 def main() -> None:
@@ -165,6 +226,7 @@ def main() -> None:
             "timeout": {"type": "float", "default": state_facts.TIMEOUT},
             "healthy_within": {"type": "float", "default": 0},
             "primary_within": {"type": "float", "default": 0},
+            "silent_within": {"type": "float", "default": 0},
             "without": {"type": "list", "elements": "str", "default": []},
             "tolerated": {"type": "list", "elements": "str", "default": []},
             "counted": {"type": "list", "elements": "str", "default": []},
@@ -173,22 +235,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        facts = read_descriptor(module.params["descriptor"])
-        facts["members"] = left_over(facts["members"], module.params["without"])
-        healthy, led = Deadline(module.params["healthy_within"]), Deadline(module.params["primary_within"])
-        timeout = module.params["timeout"]
-        with Wait(max(healthy.left(), led.left())) as wait:
-            while True:
-                known = (module.params["tolerated"], module.params["counted"])
-                members, engine = state_facts.read(facts, timeout, run)
-                result = state_facts.as_result(facts, members, engine, *known)
-                unwell = result["verdict"] != Verdict.PASSED.value and not healthy.expired()
-                if not unwell and (result["primary"] is not None or led.expired()):
-                    break
-                wait.tell("; ".join(hazard["detail"] for hazard in result["hazards"]))
-                left = max(healthy.left(), led.left())
-                timeout = min(longer(timeout, members), max(timeout, left))
-                time.sleep(min(INTERVAL, left))
+        result = act(module.params)
     except ResilienceError as error:
         module.fail_json(**error.as_result())
     module.exit_json(changed=False, **result)

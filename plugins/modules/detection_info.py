@@ -140,7 +140,9 @@ seconds:
   type: float
   sample: 3.1
 next_command:
-  description: The complete command that runs the most likely runbook.
+  description: >-
+    The complete command that runs the most likely runbook, or the playbook site if RV(needs_site) is true. Null if no
+    runbook has a score above 0.5.
   returned: success
   type: str
 verdict:
@@ -165,6 +167,10 @@ unseen:
   elements: str
 blind:
   description: Whether no health agent, no member and no Prometheus answered.
+  returned: success
+  type: bool
+needs_site:
+  description: Whether the observer is not set up, for example because its host is new.
   returned: success
   type: bool
 left_to_people:

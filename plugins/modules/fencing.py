@@ -122,6 +122,7 @@ import typing as t
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
@@ -129,7 +130,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, fencing, quorum_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, fencing
 
 
 def own(given: dict[str, t.Any]) -> dict[str, t.Any]:

@@ -47,6 +47,11 @@ options:
       Folder with the evidence, on the control node. Evidence that was changed after it was sealed does not count.
     type: path
     default: evidence
+  protection:
+    description: The cluster's C(resilience_protection).
+    type: str
+    choices: [async, sync, sync_strict]
+    default: sync
   proof_days:
     description: Days for which a passed drill counts.
     type: float

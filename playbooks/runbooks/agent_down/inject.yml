@@ -1,5 +1,5 @@
 ---
-# Stop the health agent of a standby. Without the agent of the primary, clients would lose their sessions.
+# Stop the health agent of a standby.
 - name: "Inject the fault: stop the health agent of a standby"
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false

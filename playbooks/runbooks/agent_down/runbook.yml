@@ -12,7 +12,7 @@ applies_to:
 severity:
   level: sev3
   rule: >-
-    sev3 on a standby, which then gets no readers. sev1 on the primary, because the gateway ends all its sessions.
+    sev3 on a standby, which then gets no readers. sev2 on the primary, which loses its clients if HAProxy restarts.
 detection:
   alerts: [MemberNotReady, TargetDown]
   queries:
@@ -71,7 +71,7 @@ steps:
     type: action
     title: Start it again
     text: >-
-      On the primary, be quick: no other member is promoted, and clients get no session until the agent answers. A
+      On the primary, be quick: clients keep it only until HAProxy restarts or reloads. A
       fenced member stays out of service.
     phase: recovery
     seconds: 300
@@ -100,7 +100,7 @@ verification: [answers]
 drill:
   outage: false
   failures: false
-  not_tested: ["A failed agent on the primary, which ends its clients' sessions", "An agent that does not start because its configuration is wrong"]
+  not_tested: ["A failed agent on the primary", "An agent that does not start because its configuration is wrong"]
 contacts:
   - {role: Database on call, for: leads the incident and runs the steps, after_seconds: 0}
 questions:

@@ -1,6 +1,6 @@
 ---
 # Included on the observer if Patroni manages the cluster. Patroni promotes a standby by itself, so this only waits for the new primary.
-# Needs: cluster, missing, nested. Registers: taken_over. The time of the promotion is unknown, but the probe measures when clients can
+# Needs: cluster, missing, nested, protection. Registers: taken_over. The time of the promotion is unknown, but the probe measures when clients can
 # write again.
 - name: engine_patroni | failed_over | Check that Patroni can fail over
   fraiseql.resilience.require:
@@ -31,11 +31,22 @@
       of another region, set nofailover to false in {{ config }}, and run systemctl reload {{ resilience_patroni_unit | default('patroni') }},
       then patronictl --config-file {{ config }} failover. Rows that this member lacks are lost
 
+- name: engine_patroni | failed_over | Check that Patroni's leader does not only refuse the observer's login
+  fraiseql.resilience.require:
+    that: refusing | length == 0
+    message: >-
+      Patroni will not fail over: its leader {{ cluster.patroni.leader }} runs, and only refuses the observer's login:
+      {{ refusing | map(attribute='reason') | join }}
+    next_playbook: detect
+  vars:
+    refusing: "{{ cluster.members | selectattr('login_refused') | selectattr('name', '==', cluster.patroni.leader) }}"
+
 - name: engine_patroni | failed_over | Show the plan of the failover
   ansible.builtin.debug:
     msg: >-
       {{ cluster.primary ~ ' has taken over' if cluster.primary is not none else 'this run would wait for Patroni' }}, and the new
-      history would be protected; missing are {{ missing | join(', ') | default('none', true) }}
+      history would be protected; missing are {{ missing | join(', ') | default('none', true) }}. If no synchronous standby is left,
+      commits {{ 'are blocked' if protection == 'sync_strict' else 'go on without one' }}
   when: ansible_check_mode
 
 - name: engine_patroni | failed_over | End the failover here in check mode

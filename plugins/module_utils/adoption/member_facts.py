@@ -81,7 +81,7 @@ def demand_manageable(host: Host, server: Server, wanted: Wanted, *, by_patroni:
         )
     if not by_patroni and manager != name:
         raise RefusedError(f"{name} did not start {server}. Stop the server, and run systemctl start {name}")
-    for file in ("resilience.conf", "replication.conf", "adopted.conf"):
+    for file in ("resilience.conf", "replication.conf", "adopted.conf", "unconfirmed.conf"):
         if host.at(f"{wanted.config_dir}/conf.d/{file}").exists():
             raise RefusedError(f"the collection needs the name {wanted.config_dir}/conf.d/{file}. Rename your file")
 

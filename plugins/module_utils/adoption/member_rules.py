@@ -29,7 +29,7 @@ MANAGED: t.Final = OF_REPLICATION | {
 OF_ONE_HOST = re.compile(
     r"data_directory|(hba|ident|external_pid|ssl_dh_params)_file|unix_socket_directories|(ssl_passphrase|recovery)_\w+"
 )
-OWN_FILES = ("conf.d/resilience.conf", "conf.d/replication.conf")
+OWN_FILES = ("conf.d/resilience.conf", "conf.d/replication.conf", "conf.d/unconfirmed.conf")
 AUTO = "postgresql.auto.conf"
 SNAKEOIL = "/etc/ssl/certs/ssl-cert-snakeoil.pem"
 LOOPBACK = {"", "localhost", "127.0.0.1", "::1"}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import typing as t
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.functions_rules import REPLACE_OBSERVER
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 
 
@@ -35,7 +36,7 @@ def confirm(
             f"there is no cluster named '{cluster}' in this inventory",
             given=f"resilience_cluster={cluster}",
             possible=possible,
-            next_step="choose one of these names",
+            next_step="choose one of these names" if known else f"add an observer to the inventory. {REPLACE_OBSERVER}",
             next_variables=_only(known),
         )
     if destructive and confirmation != cluster:

@@ -22,6 +22,9 @@ OBSERVER: t.Final = "observer"
 IMPLICIT_GROUPS: t.Final = frozenset({"all", "ungrouped"})
 #: Every cluster needs hosts of these functions.
 NEEDED: t.Final = ("members", "observers")
+REPLACE_OBSERVER: t.Final = (
+    "If the observer is lost for good, replace it: give a new host its name and address, and run the playbook site"
+)
 
 
 def group_of(function: str, cluster: str) -> str:

@@ -9,13 +9,16 @@ import glob
 import json
 import math
 import queue
+import re
 import socket
 import threading
 import time
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import Member, Standing
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import BUSY_TIMES, Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
@@ -25,6 +28,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 
 DESCRIPTOR = "/etc/fraiseql-resilience/observer.json"
+#: On an observer: the name of the member that may commit without its synchronous standbys.
+UNCONFIRMED = Path("/var/lib/fraiseql-resilience/unconfirmed")
 
 #: The usual port of SSH. It is tried in addition to the inventory's port, which may belong to another address, such as
 #: that of a router in front of the hosts.
@@ -33,9 +38,17 @@ SSH_PORT = 22
 #: A line of psql's stderr with one of these words gives the cause. Other lines are warnings and hints.
 TELLING = ("error:", "FATAL:", "ERROR:")
 
+#: Errors of a server that runs, but does not let this observer in. Other errors can come from failed storage.
+LOGIN_REFUSED = re.compile(
+    r"too many (clients|connections)|connection slots|authentication failed|no password supplied|pg_hba[.]conf"
+    r"|not permitted to log in|role .* does not exist|permission denied for|not currently accepting connections"
+    r"|certificate|SSL error: .*alert|does not support SSL"
+)
+
 #: One query for everything, so that all facts of a member are from the same moment. The keys are the fields of
 #: :class:`topology_rules.Member`. The control file of a standby without a primary has the timeline of the last restart
-#: point, which may be minutes old. The names of its WAL files have the newest timeline.
+#: point, which may be minutes old. The names of its WAL files have the newest timeline. A standby asks an idle
+#: primary for a message after half of wal_receiver_timeout.
 READING = """
 SELECT json_build_object(
   'in_recovery', in_recovery,
@@ -58,7 +71,11 @@ SELECT json_build_object(
   'replay_age_seconds', CASE WHEN in_recovery
       THEN extract(epoch FROM clock_timestamp() - pg_last_xact_replay_timestamp()) END,
   'receiving_from', (SELECT coalesce(sender_host, '') FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+  'hears_primary', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND last_msg_receipt_time
+      > clock_timestamp() - current_setting('wal_receiver_timeout')::interval / 2 - interval '1 s'),
   'synchronous_standby_names', current_setting('synchronous_standby_names'),
+  'unconfirmed', EXISTS (SELECT FROM pg_settings
+      WHERE name = 'synchronous_standby_names' AND sourcefile LIKE '%/conf.d/unconfirmed.conf'),
   'weakened', (SELECT coalesce(json_object_agg(name, setting), '{}') FROM pg_settings
       WHERE name IN ('synchronous_standby_names', 'synchronous_commit', 'fsync') AND setting IN ('', 'off', 'local')
         AND sourcefile LIKE '%/postgresql.auto.conf'),
@@ -107,6 +124,11 @@ def read_descriptor(path: str) -> dict[str, t.Any]:
     return facts
 
 
+def recorded_unconfirmed() -> str | None:
+    """The member in :data:`UNCONFIRMED`, if there is one."""
+    return (owned_files.read(UNCONFIRMED) or "").strip() or None
+
+
 def longer(timeout: float, members: t.Sequence[Member]) -> float:
     """The timeout for the next look: twice as long if a member is silent but SSH on its host answers.
 
@@ -136,7 +158,8 @@ def read_member(one: t.Mapping[str, t.Any], facts: t.Mapping[str, t.Any], *, tim
         said = json.loads(run([*argv, "-c", READING], timeout=timeout).stdout)
     except (CommandError, ValueError) as error:
         standing, reason = _standing_of(error)
-        return Member(name=one["name"], region=one["region"], standing=standing, reason=reason)
+        refuses = standing is Standing.UNSEEN and LOGIN_REFUSED.search(reason) is not None
+        return Member(name=one["name"], region=one["region"], standing=standing, reason=reason, login_refused=refuses)
     read_in = round(time.monotonic() - begin, 3)
     standing, reason = (Standing.STANDBY, "") if said.pop("in_recovery") else _primary(argv, timeout, run)
     return Member(

@@ -8,7 +8,11 @@ from __future__ import annotations
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_rules, topology_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import (
+    commit_rules,
+    patroni_rules,
+    topology_rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import read_members
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import read_engine
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
@@ -39,7 +43,7 @@ def as_result(
     found = topology_rules.hazards(members, receivers_of(facts))
     found += patroni_rules.hazards(engine, primary.name if primary else None, [member.name for member in members])
     ignored = {hazard.code for hazard in found if counted and hazard.code not in counted}
-    return {
+    result = {
         "cluster": facts["cluster"],
         "primary": primary.name if primary else None,
         "timeline": primary.timeline if primary else None,
@@ -51,11 +55,14 @@ def as_result(
             }
             for member in members
         ],
+        "receivers": list(facts.get("receivers", [])),
         "engine": "manual" if engine is None else "patroni",
         "patroni": None if engine is None else engine.as_dict(),
         "hazards": [hazard.as_dict() for hazard in found],
         "verdict": topology_rules.verdict_of(found, ignored.union(tolerated)).value,
     }
+    outlooks = {one.member: one.commits for one in commit_rules.outlooks(result)}
+    return {**result, "after_failover": outlooks, "stuck": commit_rules.stuck(result)}
 
 
 def receivers_of(facts: dict[str, t.Any]) -> dict[str, str]:

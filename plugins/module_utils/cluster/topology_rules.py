@@ -9,6 +9,7 @@ import enum
 import typing as t
 from dataclasses import dataclass
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 
@@ -47,6 +48,8 @@ class Member(t.NamedTuple):
     region: str
     standing: Standing
     reason: str = ""
+    #: PostgreSQL runs, but does not let the observer in. The member is unseen, and may be the primary.
+    login_refused: bool = False
     reading_seconds: float | None = None
     ssh_answers: bool | None = None
     version: int | None = None
@@ -61,7 +64,11 @@ class Member(t.NamedTuple):
     replay_age_seconds: float | None = None
     #: The address from which a standby streams; None if it does not stream.
     receiving_from: str | None = None
+    #: The standby streams, and its primary has sent a message in the last seconds.
+    hears_primary: bool = False
     synchronous_standby_names: str = ""
+    #: A recovery has let this member commit without its synchronous standbys.
+    unconfirmed: bool = False
     settings: t.Mapping[str, str] = {}
     senders: t.Sequence[t.Mapping[str, t.Any]] = ()
     slots: t.Sequence[t.Mapping[str, t.Any]] = ()
@@ -84,9 +91,11 @@ class Hazard:
     verdict: Verdict
     detail: str
     member: str = ""
+    #: Replaces the playbook of :data:`REPAIRED_BY`.
+    playbook: str = ""
 
     def as_dict(self) -> dict[str, str]:
-        playbook = REPAIRED_BY.get(self.code, "rejoin")
+        playbook = self.playbook or REPAIRED_BY.get(self.code, "rejoin")
         return {
             "code": self.code,
             "verdict": self.verdict.value,
@@ -147,10 +156,7 @@ def _of_cluster(members: t.Sequence[Member]) -> t.Iterator[Hazard]:
     if len(primaries) > 1:
         yield Hazard("two_primaries", Verdict.FAILED, f"{' and '.join(primaries)} accept writes at the same time")
     elif not primaries:
-        # A member that was not seen may still be primary.
-        unseen = any(member.standing is Standing.UNSEEN for member in members)
-        bad = Verdict.UNKNOWN if unseen else Verdict.FAILED
-        yield Hazard("no_primary", bad, "no reachable member accepts writes")
+        yield _no_primary(members)
     for member in members:
         if not member.seen:
             bad = Verdict.UNKNOWN if member.standing is Standing.UNSEEN else Verdict.FAILED
@@ -175,18 +181,38 @@ def _replaced(primary: Member, members: t.Sequence[Member]) -> Hazard | None:
     )  # fmt: skip
 
 
+def _no_primary(members: t.Sequence[Member]) -> Hazard:
+    """A member that was not seen may still be primary."""
+    unseen = [member for member in members if member.standing is Standing.UNSEEN]
+    if unseen and any(member.login_refused or member.hears_primary for member in members):
+        names = " or ".join(member.name for member in unseen)
+        detail = f"the observer cannot log in to {names}, which may still be the primary"
+        return Hazard("no_primary", Verdict.UNKNOWN, detail, playbook="detect")
+    return Hazard("no_primary", Verdict.UNKNOWN if unseen else Verdict.FAILED, "no reachable member accepts writes")
+
+
 def _of_primary(primary: Member) -> t.Iterator[Hazard]:
     # pg_basebackup opens two connections with the same name, and only one of them streams.
     names = [sender["name"] for sender in primary.senders if sender["state"] in ("streaming", "catchup")]
     for name in sorted({name for name in names if names.count(name) > 1}):
         yield Hazard("duplicate_name", Verdict.FAILED, f"two connections replicate under the name {name}")
-    if primary.synchronous_standby_names and not any(
-        sender["sync_state"] in ("sync", "quorum") and sender["state"] == "streaming" for sender in primary.senders
-    ):
+    confirming = [
+        sender["name"]
+        for sender in primary.senders
+        if sender["sync_state"] in ("sync", "quorum") and sender["state"] == "streaming"
+    ]
+    if not quorum_rules.enough(primary.synchronous_standby_names, confirming):
+        lack = "too few synchronous standbys are" if confirming else "no synchronous standby is"
         yield Hazard(
             "no_synchronous_standby", Verdict.FAILED,
-            f"commits on {primary.name} are blocked: no synchronous standby is connected"
-            f" ({primary.synchronous_standby_names})", primary.name,
+            f"commits on {primary.name} are blocked: {lack} connected ({primary.synchronous_standby_names})",
+            primary.name,
+        )  # fmt: skip
+    if primary.unconfirmed:
+        yield Hazard(
+            "commits_unconfirmed", Verdict.FAILED,
+            f"commits are NOT PROTECTED: {primary.name} acknowledges them without a synchronous standby, because a"
+            " recovery left none. The playbook rejoin ends this", primary.name,
         )  # fmt: skip
     for slot in primary.slots:
         if slot["wal_status"] == "lost":

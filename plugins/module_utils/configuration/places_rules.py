@@ -148,6 +148,7 @@ def places(
             Place(f"{UNITS}/haproxy.service.d/*.conf", (READ_UNITS,)),
             Place(f"{UNITS}/pgbouncer.service.d/*.conf", (READ_UNITS,)),
             Place("/etc/haproxy/haproxy.cfg", (HAPROXY, RECONNECT)),
+            Place(f"{PROGRAMS}/keep_sessions.lua", (HAPROXY, RECONNECT)),
             Place("/etc/pgbouncer/userlist.txt", (PGBOUNCER,)),
             Place("/etc/pgbouncer/pgbouncer.ini", (PGBOUNCER,)),
         ]

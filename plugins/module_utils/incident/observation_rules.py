@@ -77,6 +77,8 @@ class Observation:
     alerts_seen: bool
     unseen: tuple[str, ...]
     blind: bool
+    #: The observer is not set up, for example because its host is new.
+    needs_site: bool = False
 
     @property
     def wrong(self) -> list[Fact]:
@@ -119,6 +121,7 @@ def observed(seen: Record, kinds: Mapping[str, t.Collection[str]], power: Mappin
         blind=not any(one["answered"] for one in agents.values())
         and all(one["standing"] == "unseen" for one in members)
         and alerts is None,
+        needs_site=seen.get("cluster_playbook") == "site",
     )
 
 

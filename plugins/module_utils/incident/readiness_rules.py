@@ -20,6 +20,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import verified_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import commit_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_rules
@@ -93,6 +94,7 @@ def judge(
     forecast: Facts | None = None,
     verification_days: float = VERIFICATION_DAYS,
     writes: Facts | None = None,
+    protection: str = "sync",
 ) -> dict[str, t.Any]:
     """Return the complete status.
 
@@ -102,6 +104,7 @@ def judge(
     :param forecast: result of recovery_forecast. None: the repository host could not be reached.
     :param verification_days: maximum age of the last restore test in days.
     :param writes: result of client_write. None: no observer could try a write.
+    :param protection: the cluster's resilience_protection.
     """
     clients = client_write_rules.judge(writes, cluster)
     restored, awaited = verification_checks(window, forecast, now, verification_days)
@@ -123,6 +126,7 @@ def judge(
         "clients_can_write": clients._asdict(),
         "primary": (cluster or {}).get("primary"),
         "engine": (cluster or {}).get("engine"),
+        "after_failover": failover_lines(cluster, protection),
         "members": [member_line(one) for one in (cluster or {}).get("members", [])],
         "windows": current_windows(cluster, window),
         "checks": [check.as_dict() for check in [*needed, *proofs]],
@@ -158,6 +162,12 @@ def current_windows(cluster: Facts | None, window: Facts | None) -> list[Facts]:
     return [one for one in every if one["timeline"] == (cluster or {}).get("timeline")] or every
 
 
+def failover_lines(cluster: Facts | None, protection: str) -> list[dict[str, str]]:
+    """Return what commits would wait for after a failover, for each likely new primary."""
+    found = [commit_rules.Outlook(*one).under(protection) for one in (cluster or {}).get("after_failover", {}).items()]
+    return [{**one._asdict(), "detail": str(one)} for one in found]
+
+
 def member_line(member: Facts) -> dict[str, t.Any]:
     """Return the fields of a member that the status shows."""
     shown = ("name", "region", "standing", "reason", "timeline", "lag_bytes", "replay_age_seconds", "reading_seconds")
@@ -178,7 +188,7 @@ def cluster_checks(cluster: Facts | None) -> list[Check]:
 
 def repository_checks(cluster: Facts | None, window: Facts | None) -> list[Check]:
     if window is None:
-        return [Check("repositories", Verdict.UNKNOWN, "the repository host did not answer")]
+        return [Check("repositories", Verdict.UNKNOWN, "the host of repository 1 did not answer")]
     found = [Check(one["name"], Verdict(one["verdict"]), one["reason"] or "no problem") for one in window["checks"]]
     # No WAL goes to the repositories of an earlier key any more.
     written = sorted({one["repo"] for one in window["windows"] if serves(one["repo"])})
@@ -261,6 +271,8 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
         return None
     if window is not None and not window["windows"]:
         return "backup"
+    if "cluster_commits_unconfirmed" in wrong:
+        return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
     return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect"

@@ -44,6 +44,7 @@ _HAZARDS = {
     "system_id_mismatch": (SEV1, "members hold different data"),
     "archiver_failing": (SEV2, "WAL that is not archived is lost if the members are lost"),
     "commits_unprotected": (SEV2, "acknowledged commits can be lost"),
+    "commits_unconfirmed": (SEV2, "new commits are lost if the primary is lost"),
     "patroni_unconfirmed": (SEV2, "new commits are lost if the primary is lost"),
 }
 _COMPONENTS = {

@@ -60,6 +60,7 @@ def look(places: Mapping[str, t.Any], descriptor: str, seconds: float) -> Record
         "hosts": {name: _told(found[f"host {name}"]) for name in places["hosts"]},
         "cluster": found["cluster"].value,
         "cluster_reason": found["cluster"].reason,
+        "cluster_playbook": found["cluster"].playbook,
         "alerts": found["alerts"].value if "alerts" in found else None,
         "alerts_reason": found["alerts"].reason if "alerts" in found else "",
     }
@@ -69,10 +70,11 @@ def look(places: Mapping[str, t.Any], descriptor: str, seconds: float) -> Record
 
 
 class Outcome(t.NamedTuple):
-    """A job's result, or the reason why it has none."""
+    """A job's result, or the reason why it has none, and the playbook that repairs this."""
 
     value: t.Any
     reason: str
+    playbook: str | None = None
 
 
 def all_within(jobs: Mapping[str, Job], seconds: float, longer: Mapping[str, float]) -> dict[str, Outcome]:
@@ -94,7 +96,7 @@ def _do(name: str, job: Job, found: dict[str, Outcome]) -> None:
     try:
         found[name] = Outcome(job(), "")
     except ResilienceError as error:
-        found[name] = Outcome(None, error.message)
+        found[name] = Outcome(None, error.message, error.next_playbook)
     except (OSError, ValueError, KeyError, TypeError) as error:
         found[name] = Outcome(None, f"{type(error).__name__}: {error}")
 

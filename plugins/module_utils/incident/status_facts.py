@@ -20,6 +20,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.health import 
 Result = dict[str, t.Any]
 #: The fields of a result, besides the evidence in ``folders``.
 PARTS: t.Final = ("writes", "cluster", "window", "forecast", "problems")
+#: A repository that has not answered by then does not delay the status.
+ANSWER_SECONDS: t.Final = 20.0
 
 
 def argument_spec() -> Result:
@@ -51,7 +53,8 @@ def of_repository(params: Result) -> Iterator[tuple[str, Result]]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window
 
     given = {"stanza": params["stanza"] or params["cluster"]}
-    window = asked_window.act(defaults(asked_window.argument_spec()) | given, run_until(params["deadline"]))
+    asked = given | {"answer_within": ANSWER_SECONDS}
+    window = asked_window.act(defaults(asked_window.argument_spec()) | asked, run_until(params["deadline"]))
     yield "window", window
     given |= {"objectives": params["objectives"], "windows": window["windows"]}
     yield "forecast", asked_forecast.act(defaults(asked_forecast.argument_spec()) | given, time.time())

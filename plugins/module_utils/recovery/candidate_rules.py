@@ -8,7 +8,7 @@ from __future__ import annotations
 import typing as t
 from dataclasses import dataclass, replace
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import life_rules, patroni_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 
@@ -108,8 +108,8 @@ def failover(
     :param accept_loss: the reason why a greater loss is acceptable.
     :param lost_region: a region that is lost with all its members. Transactions that only this region has are lost,
         too, so ``accept_loss`` is necessary.
-    :raises RefusedError: a primary accepts writes; the lost primary or the cluster is ambiguous; no member can take
-        over; or the loss exceeds the objective.
+    :raises RefusedError: a primary accepts writes, or may; the lost primary or the cluster is ambiguous; no member
+        can take over; or the loss exceeds the objective.
     :raises InputError: ``lost`` or ``wanted`` is not a member, or ``lost_region`` is not a region.
     """
     members = _members(cluster)
@@ -127,6 +127,8 @@ def failover(
             next_step=f"to move the primary away from {primaries[0]} anyway, run the playbook switchover",
             next_playbook="switchover",
         )
+    in_lost_region = [member["name"] for member in members if str(member["region"]) == lost_region]
+    life_rules.demand_lost(members, [lost] if lost else in_lost_region)
     gone = [_lost(members, lost)] if lost_region is None else _of_region(members, lost_region)
     others = [member for member in members if member not in gone]
     if len({member["system_id"] for member in members} - {None}) > 1:

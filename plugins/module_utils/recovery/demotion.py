@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, commit_wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.promotion import UNPROTECTED, create_slots
 
 POLL_SECONDS = 0.2
@@ -122,6 +122,7 @@ def prepare(member: t.Mapping[str, t.Any]) -> None:
     forget_target(Path(member["data_dir"]))
     # An earlier operation left these files to be continued. That ends here.
     owned_files.remove(UNPROTECTED)
+    owned_files.remove(commit_wait.file_of(member))
     owned_files.remove(Path(armed.DEMOTION.state_file))
     owned_files.write(Path(member["data_dir"]) / "standby.signal", durable=False)
 

@@ -38,6 +38,7 @@ def screen(status: t.Mapping[str, t.Any]) -> list[str]:
         f"{ANSWER[status['recoverable']].format(status['cluster'])} ({status['utc']})",
         *_wrong(status),
         f"Failover: {ENGINE[status['engine']]}",
+        *(f"  After a failover, {one['detail']}" for one in status.get("after_failover", [])),
         *([f"Alerts: {PAGED[status['monitored']]}"] if status.get("monitored") is not None else []),
         *_table(["member", "region", "is", "timeline", "behind", "last replayed commit"], _member, status["members"]),
         *_table(["recovery window", "timeline", "from", "to", "backups"], _window, status["windows"]),

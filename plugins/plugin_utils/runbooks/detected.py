@@ -43,6 +43,10 @@ def _severity(found: Mapping[str, t.Any]) -> Iterator[str]:
 
 
 def _runbooks(found: Mapping[str, t.Any]) -> Iterator[str]:
+    if found["needs_site"]:
+        yield "This observer is not set up, so it cannot tell which runbook applies. Run the playbook site first:"
+        yield f"  {found['next_command']}"
+        return
     if not found["ranked"]:
         if found["wrong"]:
             yield "No runbook has these signs. All runbooks: docs/runbooks/README.md"
@@ -56,6 +60,9 @@ def _runbooks(found: Mapping[str, t.Any]) -> Iterator[str]:
         yield from _marked("not seen", one["signs_unseen"])
     first = found["ranked"][0]["runbook"]
     yield ""
+    if found["next_command"] is None:
+        yield "No runbook fits well enough to run it. Compare the signs, or escalate: docs/escalation.md"
+        return
     yield f"Read docs/runbooks/{first}.md. Run it; it asks before each decision that is yours:"
     yield f"  {found['next_command']}"
 

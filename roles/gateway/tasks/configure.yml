@@ -57,13 +57,23 @@
       - {dest: /etc/systemd/system/pgbouncer.service.d/pause.conf, template: pause.conf.j2}
   notify: Reload systemd for the gateway
 
+- name: configure | Install the program with which HAProxy closes sessions
+  fraiseql.resilience.files:
+    files:
+      - {dest: /usr/local/lib/fraiseql-resilience/keep_sessions.lua, copy: keep_sessions.lua}
+  notify: Reload HAProxy
+  register: __gateway_sessions
+
 # With a wrong port of the health agents, clients would get errors right after the reload.
 - name: configure | Write HAProxy's configuration if a temporary HAProxy finds the primary with it
   fraiseql.resilience.files:
     files:
       - dest: /etc/haproxy/haproxy.cfg
         template: haproxy.cfg.j2
-        validate: /usr/local/lib/fraiseql-resilience/try_haproxy.py %s
+        validate: "{{ none if __gateway_planned and __gateway_sessions is changed else '/usr/local/lib/fraiseql-resilience/try_haproxy.py %s' }}"
+  vars:
+    # A plan does not install the program above, and HAProxy does not start without it.
+    __gateway_planned: "{{ ansible_check_mode or __resilience_planning | default(false) }}"
   notify: Reload HAProxy
 
 - name: configure | Set PgBouncer's address, file limit and restart policy

@@ -25,6 +25,11 @@ __gateway_application_connections: 1000
 # Whether PgBouncer looks up SCRAM secrets in PostgreSQL. PgBouncer 1.18 (Debian 12) can do that only in the client's own database, whose
 # owner could forge the answer.
 __gateway_asks: "{{ ansible_facts['distribution_major_version'] | default('') != '12' }}"
+# Settings that PgBouncer sets for each client, so that the SET of one client does not reach others. This needs PgBouncer 1.20, as the
+# lookup does, and a setting that PostgreSQL reports.
+__gateway_tracked: >-
+  {{ ['IntervalStyle', 'default_transaction_read_only'] + (['search_path'] if resilience_postgresql_version | int >= 18 else [])
+     if __gateway_asks else [] }}
 # Users whose passwords the running PgBouncer may still need, if an earlier version of this role has started it.
 __gateway_users: >-
   {{ [{'name': resilience_probe_user, 'password': resilience_probe_password, 'password_generation': resilience_password_generation}]

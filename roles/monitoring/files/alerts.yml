@@ -473,13 +473,14 @@ groups:
         for: 5m
         labels: {severity: sev2, class: member}
         annotations:
-          summary: ALTER SYSTEM switched off the protection of commits on {{ $labels.instance }}
+          summary: The protection of commits is switched off on {{ $labels.instance }}
           description: >-
             synchronous_standby_names is empty, synchronous_commit is off or local, or fsync is off. As primary, this
             member can lose acknowledged commits.
           next: >-
-            Run the playbook status, which names the setting. Once a standby streams, remove the setting on this member
-            with ALTER SYSTEM RESET, then run SELECT pg_reload_conf().
+            Run the playbook status, which names the setting. If a failover or a restore left no synchronous standby, run
+            the playbook rejoin. Otherwise, once a standby streams, remove the setting on this member with ALTER SYSTEM
+            RESET, then run SELECT pg_reload_conf().
           runbook_url: docs/alerts.md#commitsunprotected
       - alert: NoStandbyLeft
         expr: >-

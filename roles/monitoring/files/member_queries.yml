@@ -16,7 +16,7 @@ resilience_postgresql:
            CASE WHEN NOT s.in_recovery
                 THEN (current_setting('synchronous_standby_names') <> '')::int END AS synchronous_wanted,
            (SELECT count(*) FROM pg_settings WHERE name IN ('synchronous_standby_names', 'synchronous_commit', 'fsync')
-               AND setting IN ('', 'off', 'local') AND sourcefile LIKE '%/postgresql.auto.conf') AS settings_weakened,
+               AND setting IN ('', 'off', 'local') AND sourcefile ~ '/(postgresql[.]auto|unconfirmed)[.]conf$') AS settings_weakened,
            extract(epoch FROM pg_postmaster_start_time()) AS start_timestamp_seconds,
            d.commits AS commits_total,
            d.deadlocks AS deadlocks_total,

@@ -34,4 +34,5 @@
   fraiseql.resilience.owned_files:
     files:
       - {dest: "{{ __patroni_config }}/conf.d/replication.conf", state: absent}
+      - {dest: "{{ __patroni_config }}/conf.d/unconfirmed.conf", state: absent}
   notify: Reload Patroni

@@ -35,6 +35,7 @@
     __postgresql_includes: |
       {% if not resilience_patroni_config %}
       include_if_exists = 'conf.d/replication.conf'
+      include_if_exists = 'conf.d/unconfirmed.conf'
       {% endif %}
       include_if_exists = 'conf.d/resilience.conf'
   notify: Reload PostgreSQL

@@ -13,6 +13,7 @@
       for place in {{ __postgresql_places | map('quote') | join(' ') }}; do
         getent ahosts "$place" | while read -r address _; do echo "address $place $address"; done | sort -u
       done
+      awk '/^MemTotal:/ { print "memory", int($2 / 1024) }' /proc/meminfo
       echo "own 127.0.0.1 ::1 $(hostname -I)"
       # Exit code 2 means that psql could not log in: the server has just stopped, or its old pg_hba.conf refuses postgres.
       if pg_isready --quiet --port={{ resilience_postgresql_port }}; then
@@ -21,6 +22,15 @@
       fi
       true
   register: __postgresql_there
+
+- name: configure | Warn about risky settings
+  ansible.builtin.debug:
+    msg: "WARNING: {{ __postgresql_risks | join('. ') }}"
+  vars:
+    __postgresql_memory: "{{ __postgresql_there.stdout_lines | select('match', 'memory ') | map('split') | map('last') | first | default(0) }}"
+    __postgresql_risks: >-
+      {{ (postgresql_settings | fraiseql.resilience.settings_harm(sessions=__postgresql_busy_sessions, memory_mb=__postgresql_memory)).warnings }}
+  when: postgresql_settings | length > 0 and __postgresql_risks | length > 0
 
 - name: configure | Check that resilience_ha_engine is patroni if Patroni runs here
   fraiseql.resilience.require:

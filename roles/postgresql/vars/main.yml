@@ -41,19 +41,11 @@ __postgresql_settings_owned:
   wal_keep_size: set postgresql_wal_keep_size_mb instead
   wal_level: set postgresql_wal_level instead
   wal_log_hints: always on
-# PostgreSQL refuses serializable transactions on standbys, so such a default would make all their queries fail.
-__postgresql_settings_refused: >-
-  {%- set found = [] -%}
-  {%- for name, value in postgresql_settings.items() -%}
-  {%- if name | lower in __postgresql_settings_owned -%}
-  {%- set _ = found.append(name ~ ' (' ~ __postgresql_settings_owned[name | lower] ~ ')') -%}
-  {%- elif name | lower == 'default_transaction_isolation' and value | lower == 'serializable' -%}
-  {%- set _ = found.append(name ~ ' = serializable (standbys would refuse all queries; set it for a role or a database instead)') -%}
-  {%- elif name | lower == 'default_transaction_read_only' and value | string | lower in ['on', 'true', 'yes', '1'] -%}
-  {%- set _ = found.append(name ~ ' = on (no client could write; set it for a role or a database instead)') -%}
-  {%- endif -%}
-  {%- endfor -%}
-  {{ found }}
+__postgresql_settings_refused: "{{ (postgresql_settings | fraiseql.resilience.settings_harm(owned=__postgresql_settings_owned)).refused }}"
+# Sessions of one full pool on each gateway. Without a gateway, every connection may run a query.
+__postgresql_busy_sessions: >-
+  {{ groups[resilience_gateways_group] | default([]) | select('in', groups[resilience_cluster]) | map('extract', hostvars)
+     | map(attribute='gateway_pool_size', default=20) | map('int') | sum or postgresql_max_connections }}
 # The unit that starts, stops and reloads PostgreSQL.
 __postgresql_unit: "{{ resilience_patroni_unit if 'managed' in __postgresql_there.stdout_lines else __postgresql_server_unit }}"
 __postgresql_packages:

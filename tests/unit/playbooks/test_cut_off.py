@@ -247,7 +247,7 @@ def test_a_restore_continues_on_the_member_of_the_earlier_run(tmp_path: Path) ->
 
 
 def test_probe_clients_stop_by_themselves_if_no_run_can_stop_them() -> None:
-    [begin] = [task for task in task_file("service_proven") if includes(task, "clients_watched.yml")]
+    [begin] = [task for task in task_file("service_proven")[0]["block"] if includes(task, "clients_watched.yml")]
     [start] = [task["fraiseql.resilience.recovery_probe"] for task in task_file("clients_watched")
                if task.get("fraiseql.resilience.recovery_probe", {}).get("state") == "started"]  # fmt: skip
     assert begin["vars"]["longest_seconds"] <= 60

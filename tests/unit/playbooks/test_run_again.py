@@ -238,8 +238,9 @@ def test_redundancy_is_back_only_if_every_member_was_seen(
     tmp_path: Path, verdict: str, primary: str | None, marks: int
 ) -> None:
     note = {"ansible.builtin.shell": f"echo >> {tmp_path}/marks"}
-    hazard = {"detail": "pg-a2: timeout expired", "playbook": "failover"}
-    known = {"cluster": {"verdict": verdict, "primary": primary, "timeline": 3, "hazards": [hazard]}}
+    hazard = {"code": "member_unseen", "detail": "pg-a2: timeout expired", "playbook": "failover"}
+    commits = {"stuck": False, "unconfirmed": None, "members": []}
+    known = {"cluster": {"verdict": verdict, "primary": primary, "timeline": 3, "hazards": [hazard], **commits}}
     tasks = tasks_of("protected_again.yml", rto_timer=note)[1:]
     tasks[-1]["block"] = [{"name": "archiving", **note}]
     code, said, _kept = run(tmp_path, tasks, known)
@@ -400,12 +401,9 @@ def test_a_receiver_that_a_killed_run_detached_follows_again() -> None:
     plays = yaml.safe_load((PLAYBOOKS / "failover.yml").read_text())
     order = [task["name"] for task in plays[-1]["tasks"]]
     begin = order.index("Promote a standby unless an earlier failover has already done it")
-    assert order[begin + 1 : begin + 3] == [
-        "Connect pg_receivewal to the new primary",
-        "Wait until standbys stream and archiving works",
-    ]
-    task = named("failover", "Connect pg_receivewal to the new primary")
-    assert task["when"] == "cluster.engine == 'manual' and not repository_lost"
+    task = named("failover", order[begin + 1])
+    assert task["block"][0][f"{OURS}.received_wal"] == {"state": "attached"}
+    assert task["when"] == "cluster.engine == 'manual' and not repository_away"
 
 
 @pytest.mark.parametrize(("primary", "refused"), [("pg-a2", False), ("pg-b1", True), (None, True)])

@@ -20,6 +20,8 @@ def member(name: str, standing: str, **more: t.Any) -> dict[str, t.Any]:
         "region": name[3],
         "standing": standing,
         "reason": "",
+        **dict.fromkeys(("login_refused", "hears_primary", "unconfirmed", "weakened"), False),
+        "synchronous_standby_names": 'ANY 1 ("pg-a1")',
         "receiving_from": "pg-a1" if standing == "standby" else None,
         **facts,
         **more,
@@ -32,7 +34,9 @@ A1, A2, B1 = member("pg-a1", "primary"), member("pg-a2", "standby"), member("pg-
 def decide(monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, t.Any]) -> dict[str, t.Any]:
     primaries = [one["name"] for one in members if one["standing"] == "primary"]
     cluster = {"members": list(members), "primary": primaries[0] if len(primaries) == 1 else None}
+    cluster |= {"patroni": None, "receivers": [], "unconfirmed": None}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
+    given["protection"] = "sync"
     monkeypatch.setattr(ActionModule, "validate_argument_spec", lambda _self, _spec: (None, given))
     task = types.SimpleNamespace(async_val=0, check_mode=False)
     nothing: t.Any = None
@@ -55,9 +59,10 @@ def test_a_failover_is_planned(monkeypatch: pytest.MonkeyPatch) -> None:
     lost = member("pg-a1", "unseen", ssh_answers=False, system_id=None)
     result = decide(monkeypatch, "failover", lost, A2)
     assert result["msg"] == (
-        "pg-a2 replaces pg-a1; it holds WAL up to 0/5000148 on timeline 3, and no other member holds more"
+        "pg-a2 replaces pg-a1; it holds WAL up to 0/5000148 on timeline 3, and no other member holds more;"
+        " afterwards, pg-a2 commits without a synchronous standby until the playbook rejoin brings one back"
     )
-    assert result["lost"] == [{"name": "pg-a1", "standing": "unseen", "ssh_answers": False}]
+    assert result["lost"] == [{"name": "pg-a1", "standing": "unseen", "ssh_answers": False, "unconfirmed": False}]
 
 
 def test_a_refusal_fails_with_the_next_step(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -80,10 +80,29 @@ def test_a_member_that_patroni_would_refuse_is_no_candidate() -> None:
     assert "nofailover" in error.value.as_result()["msg"]
 
 
-def test_only_members_can_be_left_out() -> None:
-    members = [{"name": "pg-a1"}, {"name": "pg-a2"}]
-    assert cluster_info.left_over(members, ["pg-a2"]) == [{"name": "pg-a1"}]
-    assert cluster_info.left_over(members, []) == members
+def test_only_members_and_receivers_can_be_left_out() -> None:
+    facts = {"members": [{"name": "pg-a1"}, {"name": "pg-a2"}], "receivers": ["receiver"]}
+    assert cluster_info.left_over(facts, ["pg-a2", "receiver"]) == {"members": [{"name": "pg-a1"}], "receivers": []}
+    assert cluster_info.left_over(facts, []) == facts
     with pytest.raises(InputError) as error:
-        cluster_info.left_over(members, ["pg-a9"])
-    assert (error.value.given, error.value.possible) == ("pg-a9", "pg-a1, pg-a2")
+        cluster_info.left_over(facts, ["pg-a9"])
+    assert (error.value.given, error.value.possible) == ("pg-a9", "pg-a1, pg-a2, receiver")
+
+
+def test_a_standby_that_was_left_out_is_not_awaited() -> None:
+    waiting = PRIMARY._replace(synchronous_standby_names='ANY 1 ("pg-a2")')
+    assert cluster_info.awaited(seen([waiting, STANDBY])) == ["healthy_within"]
+    assert cluster_info.awaited(seen([waiting])) == []
+
+
+def test_one_of_two_needed_standbys_does_not_confirm_commits() -> None:
+    senders = [{"name": "pg-a2", "state": "streaming", "sync_state": "quorum"}]
+    strict = PRIMARY._replace(synchronous_standby_names='ANY 2 ("pg-a2", "pg-a3")', senders=senders)
+    assert [one["code"] for one in seen([strict, STANDBY])["hazards"]] == ["no_synchronous_standby"]
+
+
+@pytest.mark.parametrize(("hears", "playbook"), [(True, "detect"), (False, "failover")])
+def test_no_failover_is_advised_while_a_standby_hears_from_the_primary(hears: bool, playbook: str) -> None:
+    result = seen([Member("pg-a1", "a", Standing.UNSEEN), STANDBY._replace(hears_primary=hears)])
+    assert result["hazards"][0]["playbook"] == playbook
+    assert ("silent_within" in cluster_info.awaited(result)) is hears

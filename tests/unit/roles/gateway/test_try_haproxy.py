@@ -5,12 +5,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import http.server
 import importlib.util
 import os
 import re
 import shutil
 import socket
+import socketserver
 import subprocess
 import sys
 import tempfile
@@ -61,10 +63,15 @@ def program() -> t.Any:
     return loaded
 
 
+def rendered(site: t.Any) -> str:
+    text: str = site.rendered("gateway")[GATE]["/etc/haproxy/haproxy.cfg"]
+    return text.replace("lua-load /usr/local/lib/fraiseql-resilience", f"lua-load {PROGRAM.parent}")
+
+
 def test_a_configuration_that_loses_the_primary_is_refused(
     site: t.Any, program: t.Any, port: int, tmp_path: Path
 ) -> None:
-    text = site.rendered("gateway")[GATE]["/etc/haproxy/haproxy.cfg"]
+    text = rendered(site)
     text = re.sub(r"(\tserver \S+ )\S+:(\d+)", r"\g<1>127.0.0.1:\2", text)
     good, wrong, broken = (tmp_path / name for name in ("good.cfg", "wrong.cfg", "broken.cfg"))
     good.write_text(re.sub(r"default-server port \d+", f"default-server port {port}", text), encoding="utf-8")
@@ -111,7 +118,7 @@ def test_requests_reach_the_application_while_one_of_its_hosts_is_down(site: t.A
         site.hosts[name] = {"resilience_region": "a", "application_readiness_url": url}
     site.groups["applications"] = ["app-1", "app-2"]
     site.everywhere["gateway_application_port"] = 8080
-    text = site.rendered("gateway")[GATE]["/etc/haproxy/haproxy.cfg"]
+    text = rendered(site)
     with program.beside(re.sub(r"(\tserver \S+ )\S+:", r"\g<1>127.0.0.1:", text), HAPROXY) as stats:
         end = time.monotonic() + SECONDS
         while not program.members(stats) or not re.search("app-2,.*L7OK", answer(stats, "show stat\n")):
@@ -127,3 +134,98 @@ def answer(path: Path, request: str) -> str:
         asked.connect(str(path))
         asked.sendall(request.encode())
         return b"".join(iter(lambda: asked.recv(65536), b"")).decode()
+
+
+# Sessions of a member whose health agent is silent --------------------------------------------------------------------
+
+
+class Member(contextlib.ExitStack):
+    """An agent that answers with ``status``, and a server that answers with its letter. None: no answer."""
+
+    def __init__(self, letter: bytes, status: int) -> None:
+        super().__init__()
+        self.letter: bytes | None = letter
+        self.status: int | None = status
+        #: Requests for TLS that the server has answered.
+        self.asked = 0
+        self.agent, self.server = self.serving(self.check), self.serving(self.session)
+
+    def serving(self, handle: t.Callable[[socket.socket], None]) -> int:
+        server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), lambda client, *_more: handle(client))
+        server.daemon_threads = True
+        self.enter_context(server)
+        threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
+        self.callback(server.shutdown)
+        return server.server_address[1]
+
+    def check(self, client: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while client.recv(4096):
+                if self.status is not None:
+                    client.sendall(f"HTTP/1.0 {self.status} Said\r\n\r\n".encode())
+                    return
+
+    def session(self, client: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while said := client.recv(4096):
+                if self.letter is not None:
+                    client.sendall(self.letter)
+                    self.asked += len(said) == 8
+
+
+def said_by(session: socket.socket) -> bytes:
+    """The letter of the member behind this session; empty if the session is closed."""
+    with contextlib.suppress(ConnectionError):
+        session.sendall(b"?")
+        return session.recv(1)
+    return b""
+
+
+def until(condition: t.Callable[[], object]) -> None:
+    end = time.monotonic() + SECONDS
+    while not condition():
+        assert time.monotonic() < end
+        time.sleep(0.02)
+
+
+def test_a_silent_agent_alone_closes_no_session(site: t.Any, program: t.Any) -> None:
+    text = re.sub(r"\tserver .*\n", "", rendered(site))
+    one, other = re.findall(r"use-server (\S+)", text)[:2]
+    text = re.sub(rf"\tuse-server (?!({one}|{other}) ).*\n", "", text)
+    with contextlib.ExitStack() as end:
+        a, b = end.enter_context(Member(b"a", 200)), end.enter_context(Member(b"b", 503))
+        servers = "".join(
+            f"\tserver {name} 127.0.0.1:{member.server} check port {member.agent}\n"
+            for name, member in ((one, a), (other, b))
+        )
+        stats = end.enter_context(program.beside(text.replace("listen replicas", f"{servers}listen replicas"), HAPROXY))
+
+        def opened() -> socket.socket:
+            session = end.enter_context(socket.socket(socket.AF_UNIX))
+            session.settimeout(SECONDS)
+            session.connect(str(stats.with_name("0")))
+            return session
+
+        def outlasts_silence_of(member: Member) -> socket.socket:
+            until(lambda: program.has_primary(stats) and said_by(opened()) == member.letter)
+            session = opened()
+            assert said_by(session) == member.letter
+            member.status = None
+            until(lambda: re.search("primary,BACKEND.*,DOWN,", answer(stats, "show stat\n")))
+            member.asked = 0
+            until(lambda: member.asked >= 2)
+            assert (said_by(session), said_by(opened())) == (member.letter, member.letter)
+            return session
+
+        session = outlasts_silence_of(a)
+        b.status = 200
+        assert session.recv(1) == b"", "another member is primary"
+
+        session = outlasts_silence_of(b)
+        b.status = 503
+        assert (session.recv(1), said_by(opened())) == (b"", b""), "the member is no longer primary"
+
+        b.status = 200
+        session = outlasts_silence_of(b)
+        b.letter = None
+        assert session.recv(1) == b"", "PostgreSQL is silent, too"

@@ -308,7 +308,7 @@ alerts:
     good: {'resilience_postgresql_settings_weakened{M}': 0}
     at: 6m
     labels: {cluster: orders, instance: pg-1}
-    says: ALTER SYSTEM switched off the protection of commits on pg-1
+    says: The protection of commits is switched off on pg-1
     missing: member
   NoStandbyLeft:
     bad:

@@ -49,6 +49,7 @@ def test_settings_without_an_effect_on_recovery_are_allowed(tmp_path: Path) -> N
         ({"fsync": "off", "work_mem": "1MB"}, "fsync (always on)."),
         ({"default_transaction_isolation": "Serializable"}, "(standbys would refuse all queries"),
         ({"default_transaction_read_only": True}, "(no client could write"),
+        ({"zero_damaged_pages": True}, "zero_damaged_pages = on (it destroys"),
     ],
 )
 def test_settings_that_recovery_needs_cannot_be_changed(tmp_path: Path, settings: dict[str, t.Any], said: str) -> None:

@@ -139,6 +139,23 @@ def test_the_error_of_psql_says_why_a_member_does_not_answer(stderr: str, standi
     assert "\n" not in seen.reason
 
 
+@pytest.mark.parametrize(
+    ("error", "refused"),
+    [
+        ("FATAL:  sorry, too many clients already", True),
+        ("FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute", True),
+        ('FATAL:  password authentication failed for user "monitor"', True),
+        ('FATAL:  no pg_hba.conf entry for host "192.0.2.1"', True),
+        ("SSL error: certificate verify failed", True),
+        ('FATAL:  could not open file "global/pg_filenode.map": Input/output error', False),
+        ("timeout expired", False),
+    ],
+)
+def test_a_refused_login_is_told_from_a_failed_server(error: str, refused: bool) -> None:
+    failed = CommandFailed("psql ended with exit code 2", rc=2, stderr=f"psql: error: {AT}{error}")
+    assert read(Psql(error=failed)).login_refused is refused
+
+
 def test_a_member_that_hangs_is_unseen() -> None:
     seen = read(Psql(error=CommandTimedOut("psql gave no answer within 1 s and was killed")))
     assert (seen.standing, seen.reason) == (Standing.UNSEEN, "psql gave no answer within 1 s and was killed")

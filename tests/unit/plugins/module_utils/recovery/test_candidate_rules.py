@@ -24,6 +24,8 @@ def member(name: str, standing: str = "standby", **more: t.Any) -> Seen:
         "standing": standing,
         "reason": "",
         "ssh_answers": True,
+        "login_refused": False,
+        "hears_primary": False,
         "system_id": "77",
         "timeline": 3,
         "written_lsn": "0/5000000",
@@ -454,3 +456,32 @@ def test_a_plan_names_the_logical_slots_that_the_candidate_lacks() -> None:
     assert "pg-a2 lacks all logical slots of the old primary except cdc, whose" in line
     assert candidate_rules.switchover(cluster({**old, "logical_slots": {"cdc": False}}, new)).slots_lost == ""
     assert candidate_rules.failover(cluster(LOST, A2)).as_dict()["not_tested"] == []
+
+
+# A primary that only the observer cannot read -------------------------------------------------------------------------
+
+HEARING = member("pg-a2", hears_primary=True)
+
+
+@pytest.mark.parametrize("named", [{}, {"lost": "pg-a1"}, {"lost_region": "a", "accept_loss": "dark"}])
+def test_a_refused_login_is_no_lost_primary(named: dict[str, t.Any]) -> None:
+    full = unseen("pg-a1", login_refused=True, reason="FATAL: sorry, too many clients already")
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.failover(cluster(full, B1), **named)
+    refused(error.value, "PostgreSQL runs on pg-a1", "too many clients", "detect")
+
+
+def test_a_standby_that_hears_from_the_primary_stops_a_failover_until_a_person_names_the_primary() -> None:
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.failover(cluster(LOST, HEARING))
+    refused(error.value, "still sends to pg-a2", "resilience_lost_primary=pg-a1")
+    assert candidate_rules.failover(cluster(LOST, HEARING), lost="pg-a1").candidate == "pg-a2"
+
+
+def test_the_primary_that_sends_may_be_another_member_than_the_named_one() -> None:
+    with pytest.raises(RefusedError, match="cannot read pg-a1 or pg-b1"):
+        candidate_rules.failover(cluster(LOST, HEARING, unseen("pg-b1")), lost="pg-b1")
+
+
+def test_a_primary_that_cannot_commit_is_replaced_although_it_sends() -> None:
+    assert candidate_rules.failover(cluster(member("pg-a1", "stalled"), HEARING)).candidate == "pg-a2"

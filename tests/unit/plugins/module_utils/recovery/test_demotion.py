@@ -22,6 +22,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 MEMBER: dict[str, t.Any] = {
     "name": "pg-a2",
     "bin_dir": "/usr/lib/postgresql/17/bin",
+    "config_dir": "/nonexistent/postgresql/17/main",
     "socket_dir": "/var/run/postgresql",
     "port": 5432,
     "os_user": "postgres",

@@ -4,7 +4,7 @@
 """Prove that an old primary can acknowledge no commit, because too few standbys can confirm it. Pure.
 
 The proof covers only commits that wait for standbys. It does not cover reads, sessions that lowered synchronous_commit,
-or an operator who empties synchronous_standby_names on the old primary.
+or an operator who empties synchronous_standby_names on the old primary alone.
 """
 
 from __future__ import annotations
@@ -58,6 +58,14 @@ def parse(synchronous_standby_names: str) -> Rule | None:
             next_step="use the output of SHOW synchronous_standby_names on the old primary",
         )
     return Rule(needed, tuple(names))
+
+
+def enough(synchronous_standby_names: str, standbys: t.Iterable[str]) -> bool:
+    """Whether these standbys can give all confirmations that a commit waits for."""
+    rule = parse(synchronous_standby_names)
+    if rule is None:
+        return True
+    return sum(ANY_STANDBY in rule.names or name.lower() in rule.names for name in set(standbys)) >= rule.needed
 
 
 def argue(

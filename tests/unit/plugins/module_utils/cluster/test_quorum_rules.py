@@ -10,9 +10,9 @@ import random
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.quorum_rules import Rule, argue, parse
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.quorum_rules import Rule, argue, parse
 
 LAB = 'ANY 1 ("pg-a2", "repo-a-receiver")'
 

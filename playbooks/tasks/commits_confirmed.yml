@@ -1,0 +1,26 @@
+---
+# Included on the observer. Undoes commits_released.yml if enough standbys stream. Needs: cluster, observers. May have: gone and
+# tolerated, as in protected_again.yml. Registers: commit_wait, cluster.
+- name: commits_confirmed | Let commits wait for a synchronous standby again
+  fraiseql.resilience.commit_wait:
+    state: restored
+  delegate_to: "{{ cluster.primary }}"
+  register: commit_wait
+
+# A new observer gets the record here.
+- name: commits_confirmed | Record on the observers whether the primary commits without a standby
+  fraiseql.resilience.owned_files:
+    files:
+      - "{{ {'dest': '/var/lib/fraiseql-resilience/unconfirmed'} | combine(record) }}"
+  vars:
+    record: "{{ {'content': cluster.primary | b64encode} if commit_wait.unconfirmed else {'state': 'absent'} }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ observers }}"
+  ignore_unreachable: "{{ item != inventory_hostname }}"
+
+- name: commits_confirmed | Read whether commits are protected
+  fraiseql.resilience.cluster_info:
+    without: "{{ gone | default([]) }}"
+    tolerated: "{{ tolerated | default(['commits_unconfirmed']) }}"
+    healthy_within: 5
+  register: cluster
