@@ -53,8 +53,8 @@ options:
     type: int
   repo:
     description: >-
-      Number of the repository. By default the first one. For V(standby), the first one that can be read and holds a
-      backup.
+      Number of the repository. By default the first one. For V(standby), the first one that answers and holds a
+      backup of the primary's own history.
     type: int
   set:
     description: Label of the backup to restore. By default pgBackRest chooses the newest one before the target.

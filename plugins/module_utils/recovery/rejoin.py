@@ -43,6 +43,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoi
     Remains,
     Source,
     decide,
+    leads_to,
     own_history,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
@@ -102,12 +103,23 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
             ended_as_primary=control.state not in STANDBY_STATES,
         )
     if not (own.streams or own.ended_as_primary or copied):
-        own = own._replace(timeline=max(own.timeline or 0, controldata_facts.written_timeline(member)))
+        own = own._replace(timeline=max(own.timeline or 0, _received_timeline(member, control)))
     try:
         return own._replace(history=controldata_facts.own_history(member, own.timeline or 1))
     except UnknownError:
         # Without its history, nothing shows how far the member's WAL belongs to the cluster's history.
         return own._replace(timeline=None, end_lsn=None)
+
+
+def _received_timeline(member: t.Mapping[str, t.Any], control: controldata_facts.ControlData) -> int:
+    """The timeline of a standby's newest WAL. 0 if its data are past the fork: then a failed start fetched that WAL."""
+    timeline = controldata_facts.written_timeline(member)
+    try:
+        received = Source(member["name"], control.system_id, timeline, controldata_facts.own_history(member, timeline))
+    except UnknownError:
+        return 0
+    end = max(lsn_number(control.checkpoint_lsn), lsn_number(control.min_recovery_lsn))
+    return timeline if leads_to(received, max(control.timeline, control.min_recovery_timeline), end) else 0
 
 
 def witness(

@@ -285,7 +285,7 @@ def judge(request: Request) -> int:
     """
     requested = int(request.name[:8], 16)
     try:
-        if requested <= own_timeline():
+        if is_own(requested, request):
             return GOT
         current = int(ask_primary("IDENTIFY_SYSTEM").split("|")[1])
         if leads_to(current, requested, request):
@@ -333,16 +333,26 @@ def server_command() -> list[str]:
         return shlex.split(file.read())
 
 
-def own_timeline() -> int:
-    """The newest timeline in the server's own data. The control file may lack a timeline whose WAL it has received."""
+def is_own(requested: int, request: Request) -> bool:
+    """Whether the server has reached this timeline. The control file may lack a timeline whose WAL it has received."""
     folder = os.path.dirname(server_command()[0])
     control = output_of([os.path.join(folder, "pg_controldata"), "--pgdata=."])
-    timelines = [int(number) for number in re.findall(r"(?:TimeLineID|timeline): +(\d+)", control)]
+    timeline = max(map(int, re.findall(r"(?:TimeLineID|timeline): +(\d+)", control)))
+    if requested <= timeline:
+        return True
     # After pg_rewind, pg_wal may still have a segment of the abandoned timeline. It is not the last written one.
-    if not os.path.exists("backup_label"):
-        written = [(one.stat().st_mtime_ns, one.name) for one in os.scandir("pg_wal") if SEGMENT.match(one.name)]
-        timelines += [int(name[:8], 16) for _time, name in sorted(written)[-1:]]
-    return max(timelines)
+    written = [(one.stat().st_mtime_ns, one.name) for one in os.scandir("pg_wal") if SEGMENT.match(one.name)]
+    if os.path.exists("backup_label") or not written or int(max(written)[1][:8], 16) < requested:
+        return False
+    # If the data are past the fork, a start that failed has only fetched that segment.
+    with open(request.path, encoding="utf-8") as file:
+        fork = positions(rf"^{timeline}\t", file.read())
+    return bool(fork) and max(positions("location: +", control), default=(0, 0)) <= fork[0]
+
+
+def positions(before: str, text: str) -> list[tuple[int, int]]:
+    found = re.findall(rf"{before}([0-9A-F]+)/([0-9A-F]+)", text, re.MULTILINE)
+    return [(int(high, 16), int(low, 16)) for high, low in found]
 
 
 def ask_primary(command: str) -> str:

@@ -454,6 +454,13 @@ def test_a_setting_that_is_too_low_ends_the_wait_and_is_no_reason_for_a_restore(
     assert "restored" not in standby.done
 
 
+def test_a_diverged_standby_is_rewound_although_a_failed_start_has_fetched_newer_wal(host: Host) -> None:
+    host.control = CONTROL.format(state="in archive recovery", checkpoint="0/4000028", minimum="0/6000000")
+    (host.data / "pg_wal" / "00000002.history").write_text(HISTORY, encoding="utf-8")
+    host.segment("000000020000000000000005")
+    assert module.act(host.given(), check_mode=True)["method"] == "rewind"
+
+
 def test_a_member_is_not_restored_without_a_reason(standby: Host) -> None:
     with pytest.raises(UnknownError, match="log gives no reason"):
         module.act(standby.given(), check_mode=False)

@@ -162,3 +162,12 @@ def test_a_standby_does_not_go_back_to_a_replaced_primary(members: Members) -> N
     members.c.start()
     until(lambda: "of the primary is behind recovery timeline 2" in (members.c.folder / "log").read_text())
     assert members.c.sql(rows) == "1"
+
+
+def test_a_standby_that_failed_on_an_abandoned_timeline_follows_once_the_primary_answers(members: Members) -> None:
+    members.promote_by_mistake()
+    until(lambda: members.c.sql("SELECT count(*) FROM written") == "3")
+    members.c.stop()
+    # A start without a primary leaves this.
+    as_owner("truncate", "--size=1M", members.c.folder / "data/pg_wal/000000020000000000000001")
+    members.follow(members.c, timeline=1)
