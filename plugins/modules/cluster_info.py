@@ -28,8 +28,8 @@ options:
     default: 1.0
   healthy_within:
     description: >-
-      Seconds to repeat the reading until the verdict is V(passed), or until RV(stuck) is true. The module returns the
-      last reading in any case.
+      Seconds to repeat the reading until the verdict is V(passed), or until RV(stuck) or RV(lasting) is true. The
+      module returns the last reading in any case.
     type: float
     default: 0
   primary_within:
@@ -125,6 +125,10 @@ stuck:
   description: Whether commits wait for standbys that cannot connect, such as those in O(without).
   returned: success
   type: bool
+lasting:
+  description: Whether a hazard counts that does not end by itself, such as a standby's setting that is too low.
+  returned: success
+  type: bool
 engine:
   description: What replaces a lost primary, the playbook failover (V(manual)) or Patroni (V(patroni)).
   returned: success
@@ -196,7 +200,7 @@ def awaited(result: dict[str, t.Any]) -> list[str]:
     """The options whose condition this reading does not meet yet."""
     leaderless = result["primary"] is None
     unmet = {
-        "healthy_within": result["verdict"] != Verdict.PASSED.value and not result["stuck"],
+        "healthy_within": result["verdict"] != Verdict.PASSED.value and not (result["stuck"] or result["lasting"]),
         "primary_within": leaderless,
         "silent_within": leaderless and bool(life_rules.hearing(result["members"])),
     }

@@ -60,6 +60,7 @@ def as_result(
         "patroni": None if engine is None else engine.as_dict(),
         "hazards": [hazard.as_dict() for hazard in found],
         "verdict": topology_rules.verdict_of(found, ignored.union(tolerated)).value,
+        "lasting": any(one.code in topology_rules.LASTING.difference(ignored, tolerated) for one in found),
     }
     outlooks = {one.member: one.commits for one in commit_rules.outlooks(result)}
     return {**result, "after_failover": outlooks, "stuck": commit_rules.stuck(result)}

@@ -15,6 +15,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 
 #: pgBackRest's command in archive_command. The path of pgBackRest does not matter.
 ARCHIVE_PUSH = "archive-push"
+#: Hazards that do not end by themselves, so a wait for a healthy cluster cannot succeed.
+LASTING = frozenset({"setting_below_primary", "system_id_mismatch"})
 #: The playbook that repairs a hazard, by the hazard's code. ``rejoin`` repairs all others.
 REPAIRED_BY = {
     "two_primaries": "runbooks.split_brain.respond",

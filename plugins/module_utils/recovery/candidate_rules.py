@@ -74,6 +74,7 @@ def switchover(cluster: t.Mapping[str, t.Any], wanted: str | None = None, region
     :raises InputError: ``wanted`` is not a standby of this cluster.
     """
     members = _members(cluster)
+    _demand_not_replaced(cluster)
     if cluster["primary"] is None:
         raise RefusedError(
             f"a switchover needs exactly one primary, but this cluster has {len(_primaries(members)) or 'none'}",
@@ -156,6 +157,18 @@ def failover(
             **_without_loss(_named(others, str(plan.held_by)), rejected),
         )
     return plan
+
+
+def _demand_not_replaced(cluster: t.Mapping[str, t.Any]) -> None:
+    """A switchover would give the history of a replaced primary the highest timeline number."""
+    for hazard in cluster.get("hazards", []):
+        if hazard["code"] == "primary_replaced":
+            raise RefusedError(
+                hazard["detail"],
+                given=_standings(cluster["members"]),
+                next_step="run the playbook rejoin, which says how to keep or give up the newer history",
+                next_playbook="rejoin",
+            )
 
 
 def _demand_newest(plan: Plan, members: list[Seen]) -> None:

@@ -95,6 +95,14 @@ def test_a_standby_that_was_left_out_is_not_awaited() -> None:
     assert cluster_info.awaited(seen([waiting])) == []
 
 
+def test_a_setting_that_stops_replay_is_not_awaited() -> None:
+    primary, low = (
+        one._replace(settings={"max_connections": most}) for one, most in ((PRIMARY, "200"), (STANDBY, "50"))
+    )
+    result = seen([primary, low])
+    assert (result["verdict"], cluster_info.awaited(result)) == ("failed", [])
+
+
 def test_one_of_two_needed_standbys_does_not_confirm_commits() -> None:
     senders = [{"name": "pg-a2", "state": "streaming", "sync_state": "quorum"}]
     strict = PRIMARY._replace(synchronous_standby_names='ANY 2 ("pg-a2", "pg-a3")', senders=senders)

@@ -256,6 +256,13 @@ def test_a_newer_timeline_is_given_up_only_with_a_reason(knows: dict[str, t.Any]
     assert candidate_rules.failover(seen, accept_loss="a promotion by mistake").candidate == "pg-a2"
 
 
+def test_a_replaced_primary_does_not_switch_over() -> None:
+    hazards = [{"code": "primary_replaced", "detail": "pg-b1 has timeline 4"}]
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.switchover({**cluster(A1, A2, member("pg-b1", timeline=4)), "hazards": hazards})
+    refused(error.value, "pg-b1 has timeline 4")
+
+
 def test_members_of_two_clusters_are_refused() -> None:
     with pytest.raises(RefusedError) as error:
         candidate_rules.failover(cluster(LOST, A2, member("pg-b1", system_id="78")))
