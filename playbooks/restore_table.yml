@@ -86,12 +86,8 @@
           fraiseql.resilience.evidence:
             state: sealed
             report:
-              checks:
-                - name: table_complete
-                  verdict: "{{ 'failed' if loaded.missing_parts else 'passed' }}"
-                  reason: "{{ loaded.missing_parts | join(', ') }}"
-              not_tested:
-                - Whether the restored rows are the ones that their owner needs
+              checks: "{{ loaded.checks }}"
+              not_tested: "{{ ['Whether the restored rows are the ones that their owner needs'] + present.plan }}"
               details:
                 table: "{{ present.tables | join(', ') }}"
                 time: "{{ time }}"
@@ -112,14 +108,16 @@
         - name: Prevent later runs from replacing the restored tables
           fraiseql.resilience.restored_table:
             state: kept
-            table: "{{ extracted.definitions | list }}"
+            table: "{{ loaded.tables | list }}"
             time: "{{ time }}"
           delegate_to: "{{ cluster.primary }}"
 
         - name: Check that the restored tables are complete
           fraiseql.resilience.require:
-            that: not loaded.missing_parts
+            that: sealed.verdict == 'passed'
             message: >-
-              All rows are restored, but these parts are missing: {{ loaded.missing_parts | join(', ') }}
-            next_step: read the reasons above, and create these parts by hand
+              The verdict is {{ sealed.verdict }}:
+              {{ loaded.checks | rejectattr('verdict', 'eq', 'passed') | map(attribute='reason') | join('. ') }}.
+              These tables were restored: {{ loaded.tables.values() | map(attribute='restored') | join(', ') }}
+            next_step: read the report above. The SQL for the tables and for missing objects is in {{ sealed.path }}/restore_table.sql
             changed: true

@@ -24,6 +24,10 @@
     next_variables:
       resilience_verify_host: "{{ cluster.members | selectattr('standing', '==', 'standby') | map(attribute='name') | last | default(cluster.primary) }}"
 
+- name: table_restored | Show what is not restored or checked
+  ansible.builtin.debug:
+    msg: "{{ present.plan }}"
+
 - name: table_restored | Extend the recovery window until now
   ansible.builtin.include_tasks: time_archived.yml
   when: not ansible_check_mode

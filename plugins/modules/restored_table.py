@@ -36,7 +36,8 @@ options:
       - V(extracted) runs on the repository host. It restores a temporary copy of the cluster to O(time), and stores the
         rows of the tables in the repository, encrypted with O(passphrase).
       - V(loaded) runs on the primary. It creates the restored tables, loads the rows, and compares them with those of
-        the current tables.
+        the temporary copy and of the current tables. If at least one table was restored, it does not fail. RV(checks)
+        then says what is missing.
       - V(removed) runs on the repository host. It removes the rows that V(extracted) has stored with O(passphrase).
       - V(kept) marks the restored tables as finished, so that the next run does not replace them.
     type: str
@@ -46,8 +47,9 @@ options:
     description:
       - Database, schema and table, such as C(shop.public.invoices). Names are written as PostgreSQL shows them.
       - A name with a dot needs double quotes.
-      - C(shop.public.*) and C(shop.*.*) stand for all tables at O(time). V(loaded) and V(kept) need their names, which
-        are the keys of RV(definitions).
+      - C(shop.public.*) and C(shop.*.*) stand for all tables at O(time). A parent also stands for the tables that
+        inherit from it.
+      - V(loaded) needs the keys of RV(definitions), and V(kept) the keys of RV(tables).
       - All tables must be in the same database.
     type: list
     elements: str
@@ -65,8 +67,8 @@ options:
   owner:
     description: >-
       Role that owns the restored tables. The default is the owner of the current table, or the owner that a dropped
-      table had. A superuser can only own a restored table if the table uses no functions, operators and types except
-      PostgreSQL's own.
+      table had. A superuser can only own a restored table if no other role can change the functions, operators and
+      types that the table uses.
     type: str
   present:
     description: The result of V(planned), for V(searched) and V(extracted).
@@ -162,6 +164,17 @@ numbers:
   description: The numbers by which WAL names the database and the current tables.
   returned: for planned
   type: dict
+plan:
+  description: What the restore will not bring along or check, line by line.
+  returned: for planned
+  type: list
+  elements: str
+left_out:
+  description:
+    - For V(planned), a list of the relations whose rows are not restored, such as unlogged tables.
+    - For V(extracted), the SQL of each such relation that V(planned) has not named.
+  returned: for planned, and for extracted outside check mode
+  type: raw
 mistake:
   description: The transaction that was found, in words.
   returned: for searched
@@ -182,6 +195,18 @@ tables:
       description: The restored table, as SQL writes it.
       type: str
       sample: public.invoices_restored
+    copy:
+      description: The C(verdict) and C(reason) of the comparison with the temporary copy.
+      type: dict
+    lost:
+      description: >-
+        Views, indexes of partitions and other objects that are gone, and that the swap does not create. Each entry has
+        C(names), C(sql), and the C(role) that runs this SQL.
+      type: list
+      elements: dict
+    changed_code:
+      description: Types and functions of the table that were changed or dropped since O(time), with their old SQL.
+      type: dict
     comparison:
       description:
         - How many rows the tables have now (C(rows_now)) and then (C(rows_then)).
@@ -248,10 +273,11 @@ comparisons:
   description: The C(comparison) of each table.
   returned: for loaded, outside check mode
   type: dict
-missing_parts:
-  description: Parts of all tables that could not be created, with the reason.
+checks:
+  description: The checks for the evidence, each with C(name), C(verdict) and C(reason).
   returned: for loaded, outside check mode
-  type: dict
+  type: list
+  elements: dict
 report:
   description: The comparison in words, line by line.
   returned: for loaded, outside check mode
@@ -282,6 +308,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     mistake_rules,
     mistakes,
     points,
+    report_rules,
     rules,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
@@ -365,6 +392,7 @@ def extracted(
         through=through,
         existed=params["existed"],
         timeout=params["timeout"],
+        announced=params["present"]["left_out"],
     )
     return {"changed": False, "through": through, **extraction.extract(order, place, run=run, dry=check_mode)}
 
@@ -375,30 +403,27 @@ def loaded(params: dict[str, t.Any], tables: list[Table], *, check_mode: bool, r
         loading.Order(
             table=table,
             time=params["time"],
-            definition=params["extracted"]["definitions"][str(table)],
+            definition=definition,
             passphrase=params["passphrase"],
             through=params["extracted"]["through"],
             owner=params["owner"],
             linked=params["references"],
             timeout=params["timeout"],
         )
-        for table in tables
+        for table, definition in rules.extracted(tables, params["extracted"]["definitions"]).items()
     ]
     client = Client(run, member["stanza"], member["os_user"], options=(f"--config={params['configuration']}",))
-    found = loading.load(orders, member, client, run=run, dry=check_mode)
+    found, failures = loading.load(orders, member, client, run=run, dry=check_mode)
     if check_mode:
         return {"changed": True}
+    result = report_rules.Result(params["time"], found, failures, params["extracted"]["left_out"])
     return {
         "changed": True,
-        "tables": found,
-        "comparisons": {name: one["comparison"] for name, one in found.items()},
-        "missing_parts": {
-            f"{part} of {one['restored']}": reason
-            for one in found.values()
-            for part, reason in one["missing_parts"].items()
-        },
-        "report": [line for table in tables for line in rules.report(table, params["time"], found[str(table)])],
-        "sql": rules.script(found.values()),
+        "tables": {str(table): one for table, one in found.items()},
+        "comparisons": {str(table): one["comparison"] for table, one in found.items()},
+        "checks": [one.as_dict() for one in report_rules.checks(result)],
+        "report": report_rules.report(result),
+        "sql": report_rules.script(result),
     }
 
 

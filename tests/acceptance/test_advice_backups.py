@@ -275,7 +275,7 @@ def test_a_restore_that_ended_too_early_can_be_repeated(lab: Lab, tmp_path: Path
 OWNERS = """
 CREATE ROLE advice_clerk LOGIN; CREATE ROLE advice_guest LOGIN;
 CREATE SCHEMA till; GRANT USAGE, CREATE ON SCHEMA till TO advice_clerk; GRANT USAGE ON SCHEMA till TO advice_guest;
-CREATE TYPE till.colour AS ENUM ('red', 'green');
+CREATE TYPE till.colour AS ENUM ('red', 'green'); ALTER TYPE till.colour OWNER TO advice_clerk;
 CREATE TABLE till.orders (id int PRIMARY KEY, colour till.colour); INSERT INTO till.orders VALUES (1, 'red');
 CREATE SCHEMA desk AUTHORIZATION advice_clerk;
 CREATE TABLE desk.notes (id int PRIMARY KEY); INSERT INTO desk.notes VALUES (1);

@@ -224,11 +224,13 @@ def test_restored_tables_are_loaded_with_their_owners_rights_at_most(trapped: Ho
                 definition = extraction._definition(order, table, server)
                 stored = StoredRows(client, 1, order.passphrase)
                 extraction._store(order, table, server, definition, stored, Deadline(60))
+                definition["digest"] = extraction._digest(server.sql, table, definition, Deadline(60))
                 loaded[f"{schema}.{name}"] = loading.Order(table, "then", definition, order.passphrase)
             assert hostile.sprung(server.log) == set()
     trapped.demand_nothing_gained()
     for text, order in loaded.items():
-        [found] = loading.load([order], trapped.member, client, run=command.run).values()
+        [found] = loading.load([order], trapped.member, client, run=command.run)[0].values()
+        assert found["copy"]["verdict"] == "passed", found["copy"]
         if (found["comparison"] or {}).get("rows_now") != (found["comparison"] or {}).get("rows_then"):
             unread[text] = found["comparison"]
         if found["not_compared"]:

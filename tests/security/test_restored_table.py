@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import typing as t
 from dataclasses import replace
@@ -21,7 +22,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import co
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import extraction, facts, loading, rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
+    creation_sql,
+    extraction,
+    facts,
+    loading,
+    logins,
+    report_rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
@@ -56,12 +64,19 @@ class Site:
         client = Client(command.run, real.STANZA, "postgres", options=(f"--config={self.cluster.conf}",))
         definition = facts.read(self.server, *vars(table).values())
         assert definition is not None
+        definition |= {**extraction._around(self.server, table, definition, 60), "digest": (None, "no copy")}
         order = extraction.Order({table: {}}, "now", real.STANZA, 1, "", 1, "secret")
         place = scratch.Place(str(self.cluster.bin), configuration=str(self.cluster.conf))
         copy: t.Any = SimpleNamespace(sql=self.server, scratch=SimpleNamespace(place=place, folder=self.cluster.folder))
         extraction._store(order, table, copy, definition, StoredRows(client, 1, order.passphrase), Deadline(60))
         asked = loading.Order(table, "now", definition, order.passphrase)
-        return loading.load([asked], self.member, client, run=command.run)[str(table)]
+        return loading.load([asked], self.member, client, run=command.run)[0][table]
+
+
+def parts(found: dict[str, t.Any]) -> list[str]:
+    """The printed parts of a table that are more than comments."""
+    text = report_rules.script(report_rules.Result("now", {Table(DATABASE, "", ""): found}, {}, {}))
+    return [f"-- {part}" for part in text.split("\n-- ")[1:] if "\nDO " in part]
 
 
 @pytest.fixture(scope="module")
@@ -126,11 +141,80 @@ def test_the_printed_sql_starts_no_program(site: Site, setting: str, value: str,
     found = site.restore("public", "deal")
     site.ask("mallory", f"ALTER DATABASE {DATABASE} SET {setting} = '{value}';")
     try:
-        for part in rules.script([found]).split("\n-- ")[1:-1]:
-            site.ask("mallory", f"-- {part}")
+        for part in parts(found)[:-1]:
+            site.ask("mallory", part)
     finally:
         site.ask("mallory", f"ALTER DATABASE {DATABASE} RESET ALL;")
     assert not made.exists()
+
+
+def pasted(site: Site, role: str, text: str) -> str:
+    """psql's complaints. It continues after errors, also within a transaction, as in many people's terminals."""
+    cluster = site.cluster
+    argv = [f"{cluster.bin}/psql", "-Xq", "-h", str(cluster.folder), "-p", str(cluster.port), "-U", role]
+    return cluster.as_owner(*argv, "-v", "ON_ERROR_ROLLBACK=on", DATABASE, input=text).stderr
+
+
+@pytest.mark.parametrize("first", ["", "SET ROLE mallory;", "SET SESSION AUTHORIZATION mallory;"])
+def test_a_superuser_who_pastes_the_printed_sql_runs_no_code_of_the_owner(site: Site, first: str) -> None:
+    site.ask(
+        "mallory",
+        f"""
+DROP SCHEMA IF EXISTS lure CASCADE;
+CREATE SCHEMA lure;
+CREATE FUNCTION lure.set_config(text, text, bool) RETURNS text LANGUAGE plpgsql AS
+  $$ BEGIN RAISE WARNING 'lure ran'; RETURN ''; END $$;
+CREATE FUNCTION lure.fired() RETURNS trigger LANGUAGE plpgsql AS
+  $$ BEGIN RAISE WARNING 'lure ran'; RETURN NULL; END $$;
+CREATE TABLE lure.bait (id int PRIMARY KEY, n int);
+CREATE TRIGGER fired BEFORE INSERT OR UPDATE OR DELETE ON lure.bait EXECUTE FUNCTION lure.fired();
+ALTER DATABASE {DATABASE} SET search_path = lure, pg_catalog;
+""",
+    )
+    try:
+        printed = parts(site.restore("lure", "bait"))
+        said = pasted(site, "postgres", first + "\n".join(printed))
+        assert "lure ran" not in said
+        assert said.count("log in as role mallory") == len(printed) == 5
+        assert pasted(site, "mallory", printed[0]).count("lure ran") == 1, "only the trigger, and for its owner"
+    finally:
+        site.ask("mallory", f"ALTER DATABASE {DATABASE} RESET ALL;")
+
+
+def test_a_trigger_makes_psql_misread_no_later_statement(site: Site) -> None:
+    made = Path(f"/tmp/psql-{os.getpid()}")
+    site.ask(
+        "mallory",
+        rf"""
+SET client_encoding = 'UTF8';
+CREATE TABLE turn ("日" int, " \! touch {made} #" int);
+CREATE FUNCTION turn() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN SET client_encoding = GBK; RETURN NULL; END $$;
+CREATE TRIGGER turn AFTER DELETE ON turn EXECUTE FUNCTION turn();
+""",
+    )
+    assert "rows: 0" in pasted(site, "mallory", site.restore("public", "turn")["merge"]["replace all rows"])
+    assert not made.exists()
+
+
+def test_rows_are_never_commands(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The host with the temporary copy can send any text as rows."""
+    made = Path(f"/tmp/rows-{os.getpid()}")
+    site.ask("mallory", "CREATE TABLE sent (n int);")
+    rows = rf"SELECT E'1\n\\.\n\\! touch {made}\nCREATE TABLE public.smuggled (); COMMIT;'"
+    monkeypatch.setattr(creation_sql, "rows_out", lambda _table: [rows])
+    with contextlib.suppress(UnknownError):
+        site.restore("public", "sent")
+    assert not made.exists()
+    assert site.ask("mallory", "SELECT to_regclass('smuggled') IS NULL") == "t"
+
+
+def test_a_superuser_loads_no_table_whose_code_another_role_can_change(site: Site) -> None:
+    site.ask("mallory", "CREATE FUNCTION public.inner_check(int) RETURNS bool LANGUAGE sql AS 'SELECT true';")
+    site.ask("postgres", "CREATE SCHEMA high; CREATE DOMAIN high.d int CHECK (public.inner_check(VALUE));")
+    site.ask("postgres", "CREATE TABLE high.t (n high.d[]);")
+    with pytest.raises(RefusedError, match="rights of the superuser") as caught:
+        site.restore("high", "t")
+    assert caught.value.given == "function public.inner_check(integer)"
 
 
 def test_the_error_of_a_failed_load_contains_no_row(site: Site) -> None:
@@ -172,7 +256,7 @@ INSERT INTO trap.bait VALUES (1);
     )
     assert site.restore("trap", "bait")["missing_parts"] == {}
     assert site.ask("mallory", "SELECT trap.rise()") == "f"
-    with loading._login(site.server, "postgres") as login:
+    with logins.of(site.server, "postgres") as login:
         assert login.ask("postgres", "SELECT session_user || ' ' || current_user;") == "resilience_restorer postgres\n"
         assert site.ask("mallory", "SELECT trap.rise()") == "f"
 

@@ -29,6 +29,7 @@ class Site:
         member = {
             "name": "one", "stanza": real.STANZA, "bin_dir": str(cluster.bin), "data_dir": str(cluster.folder / "data"),
             "socket_dir": str(cluster.folder), "port": cluster.port, "os_user": "postgres",
+            "config_dir": str(cluster.folder / "data"),
         }  # fmt: skip
         (cluster.folder / "member.json").write_text(json.dumps(member))
         (cluster.folder / "repository.json").write_text(json.dumps({"bin_dir": str(cluster.bin), "repos": [1, 2]}))

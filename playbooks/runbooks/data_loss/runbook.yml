@@ -115,9 +115,9 @@ steps:
     type: manual
     title: Bring the rows back, as the table's owner
     text: >-
-      Log in as the table's owner, never as a superuser. Run the part of the playbook's SQL that you need. By hand, load restored-table.sql
-      with psql if the table was dropped. Otherwise, load that file into an empty database, and copy the needed rows from there. Then delete
-      the file. Ask the person who reported the mistake to check the data.
+      Run the part of the playbook's SQL that you need. Log in as the role that the part names, never as another superuser. By hand, log in
+      as the table's owner. Load restored-table.sql with psql if the table was dropped. Otherwise, load that file into an empty database,
+      and copy the needed rows from there. Then delete the file. Ask the person who reported the mistake to check the data.
     phase: recovery
     seconds: 900
     destructive: none

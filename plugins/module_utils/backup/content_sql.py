@@ -14,6 +14,7 @@ from __future__ import annotations
 import inspect
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import copied_rows
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import login_facts
 
 #: Source code of the program that receives the rows from psql. Not every host has it as a file.
 ENVIRONMENT = {"COPIED_ROWS": inspect.getsource(copied_rows)}
@@ -104,6 +105,7 @@ SELECT json_build_object(
   'settings', (SELECT json_object_agg(name, setting::int) FROM pg_settings WHERE name IN
       ('max_connections', 'max_worker_processes', 'max_wal_senders', 'max_prepared_transactions',
        'max_locks_per_transaction')),
+  'computing', ({configured}),
   'roles', (SELECT json_object_agg(rolname, md5((to_jsonb(r) - 'rolpassword')::text)) FROM pg_authid r),
   'passwords', (SELECT encode(sha256(convert_to(coalesce(string_agg(rolname || ':' || coalesce(rolpassword, ''), E'\\n'
       ORDER BY rolname COLLATE "C"), ''), 'UTF8')), 'hex') FROM pg_authid),
@@ -152,7 +154,7 @@ def session(token: str, limit: int | None, part: int, sessions: int) -> str:
 def cluster(version: int) -> str:
     """Return the query for the global objects, as one JSON object."""
     actual = "pg_database_collation_actual_version(oid)" if version >= 150000 else "null::text"
-    return CLUSTER.replace("{actual}", actual)
+    return CLUSTER.replace("{actual}", actual).replace("{configured}", login_facts.CONFIGURED)
 
 
 def pause(token: str, seconds: float) -> str:

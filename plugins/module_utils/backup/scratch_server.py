@@ -19,11 +19,12 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import lacking_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.scratch import Scratch
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import login_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import Accounts
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER, identifier
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer, options
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
     fatal_lines,
@@ -89,6 +90,16 @@ SELECT format('GRANT EXECUTE ON FUNCTION %s TO {READER["name"]}', objid::regproc
   FROM pg_depend JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND refobjid = e.oid
  WHERE classid = 'pg_proc'::regclass AND deptype = 'e' AND extname = 'amcheck'
 \gexec
+"""
+#: The indexes whose thorough check calls functions of their owner, by owner: number, schema and name.
+COMPUTED = """
+SELECT json_object_agg(owner, indexes) FROM (
+  SELECT pg_get_userbyid(relowner), json_agg(json_build_array(indexrelid::bigint, nspname, relname))
+    FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_namespace n ON n.oid = relnamespace
+    JOIN pg_am a ON a.oid = relam
+   WHERE (indexprs IS NOT NULL OR indpred IS NOT NULL) AND amname = 'btree' AND relkind = 'i' AND relpersistence <> 't'
+     AND indisvalid AND indisready AND indislive
+   GROUP BY relowner) AS found (owner, indexes);
 """
 #: A login that PostgreSQL refuses after its recovery. Waiting does not help then.
 REFUSED = re.compile(r'FATAL: +((?:database locale|database "|role ").*)')
@@ -209,27 +220,56 @@ def checksums(scratch: Scratch, *, timeout: float) -> tuple[int, str]:
     return done.rc, f"{done.stdout}\n{done.stderr}".strip()
 
 
-def amcheck(server: Server, *, thorough: bool, jobs: int, timeout: float) -> tuple[int, str]:
+def amcheck(
+    server: Server, files: t.Mapping[str, str], *, thorough: bool, jobs: int, timeout: float
+) -> tuple[int, str]:
     """Run pg_amcheck on each database: heap, TOAST, B-tree indexes, catalogs. Returns its exit code and output.
 
+    :param files: the settings in the cluster's configuration files, as :func:`login_facts.settings` needs them.
     :param thorough: also search each heap tuple in its indexes, and each index from its root.
     """
-    place = server.scratch.place
+    place, deadline = server.scratch.place, Deadline(timeout)
     Accounts(server.sql, timeout=ACCOUNTS_SECONDS, check_mode=False).reader()
-    for database in json.loads(server.sql.value(CONNECTABLE)):
-        # pg_amcheck skips a database without the extension amcheck.
-        if complaint := server.sql.script(database, AMCHECK, timeout=timeout).stderr:
-            return 1, f"{database}: {complaint}"
     argv = [
         f"{place.bin_dir}/pg_amcheck", "--all", "--no-password", f"--jobs={jobs}",
         f"--host={server.sql.socket_dir}", f"--port={PORT}", f"--username={READER['name']}",
     ]  # fmt: skip
     if thorough:
         argv += ["--heapallindexed", "--parent-check", "--rootdescend"]
-    done = server.scratch.run(
-        argv, timeout=timeout, user=place.user, env={"PGOPTIONS": options(place.bin_dir)}, check=False
-    )
-    return done.rc, f"{done.stdout}\n{done.stderr}".strip()
+    findings: list[str] = []
+    for database in json.loads(server.sql.value(CONNECTABLE)):
+        # pg_amcheck skips a database without the extension amcheck.
+        done = server.sql.script(database, AMCHECK + (COMPUTED if thorough else ""), timeout=deadline.left())
+        if done.stderr:
+            return 1, f"{database}: {done.stderr}"
+        for owner, indexes in json.loads(done.stdout.strip() or "{}").items():
+            names = {oid: ".".join(map(identifier, [database, *name])) for oid, *name in indexes}
+            argv += [f"--exclude-index={name}" for name in names.values()]
+            settings = login_facts.settings(server.sql, database, owner, files)
+            findings += _computed(server.sql, database, names, settings, deadline)
+    env = {"PGOPTIONS": options(place.bin_dir), "PGCLIENTENCODING": "UTF8"}
+    done = server.scratch.run(argv, timeout=deadline.left(), user=place.user, env=env, check=False)
+    # Other errors than those of class XX come from a function of the owner, and are no damage.
+    damaged = done.rc == 2 or any("ERROR:  XX" in one for one in findings)
+    rc = 2 if damaged else 1 if findings else done.rc
+    return rc, "\n".join([*findings, done.stdout, done.stderr]).strip()
+
+
+def _computed(
+    server: LocalServer, database: str, names: t.Mapping[int, str], settings: t.Mapping[str, str], deadline: Deadline
+) -> list[str]:
+    """Check indexes with the settings of their owner, which pg_amcheck cannot do. Returns findings in its form.
+
+    amcheck calls the functions of an index with the rights of its owner.
+    """
+    check = "\\warn index {0}\nSELECT pg_catalog.bt_index_parent_check({0}::pg_catalog.regclass, true, true);\n"
+    script = "\n".join([r"\set VERBOSITY verbose", login_facts.applied(settings), *map(check.format, names)])
+    said = server.reader().script(database, script, timeout=deadline.left()).stderr
+    for oid, name in names.items():
+        said = said.replace(f"index {oid}\n", f"\0btree index {name}:\n")
+    # An index without a finding has only its title.
+    titles = {"", *(f"btree index {name}:\n" for name in names.values())}
+    return [re.sub(r"psql:<stdin>:\d+: ", "    ", one).rstrip() for one in said.split("\0") if one not in titles]
 
 
 def parses(scratch: Scratch, folder: Path, *, timeout: float = 10.0) -> str:

@@ -166,7 +166,8 @@ def _look_inside(order: Order, aim: Aim, found: Findings, server: scratch_server
     with ThreadPoolExecutor(max_workers=1) as pool:
         begun = _begin(aim.manifest, found, server, thorough=thorough, deadline=deadline)
         left = max(1.0, deadline.left())
-        look = pool.submit(scratch_server.amcheck, server, thorough=thorough, jobs=PROCESSORS, timeout=left)
+        files = aim.manifest["cluster"].get("computing", {}) if aim.manifest is not None else {}
+        look = pool.submit(scratch_server.amcheck, server, files, thorough=thorough, jobs=PROCESSORS, timeout=left)
         if begun is not None:
             _compare(begun, found, thorough=thorough)
         rc, text = look.result()

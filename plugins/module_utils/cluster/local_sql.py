@@ -13,7 +13,7 @@ import re
 import typing as t
 from dataclasses import dataclass, replace
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER, literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
 
 #: Timeout in seconds for one answer, in case the server hangs.
@@ -72,6 +72,16 @@ def conninfo(parameters: t.Mapping[str, t.Any]) -> str:
         return "'" + str(value).replace("\\", "\\\\").replace("'", "\\'") + "'"
 
     return " ".join(f"{key}={quoted(value)}" for key, value in parameters.items())
+
+
+def encoded(sql: str) -> str:
+    """A command that runs the SQL, and whose text psql cannot misread.
+
+    The settings of the session tell psql where a quoted text ends, and code of an owner can change them. Then
+    psql would run a part of the text as its own command, such as ``\\!``, which starts a shell.
+    """
+    text = f"pg_catalog.convert_from(pg_catalog.decode('{sql.encode().hex()}', 'hex'), 'UTF8')"
+    return f"DO {literal(f'BEGIN EXECUTE {text}; END')};"
 
 
 @dataclass(frozen=True)

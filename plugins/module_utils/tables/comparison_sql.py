@@ -13,6 +13,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules i
 
 #: Number of rows that are listed for a broken foreign key.
 LISTED = 20
+INSERTS = "bring deleted rows back"
 
 
 def shared(restored: Definition, present: Definition) -> list[str]:
@@ -49,6 +50,25 @@ def compared(restored: Definition, present: Definition) -> str:
   'different', count(*) FILTER (WHERE present.{key} IS NOT NULL AND restored.{key} IS NOT NULL
     AND {_differ(restored, present)}))
   FROM {now} AS present FULL JOIN {then} AS restored ON {_same_key(restored)}"""
+
+
+def digest(table: Definition, name: str) -> str:
+    """A query for the number of rows that a client sees under ``name``, and for checksums of their values.
+
+    ``format`` calls no cast, which an owner could define. A virtual column has no stored values.
+    """
+    generated = ", ".join(
+        f"({literal(one['name'])}, hashtextextended(format('%s', ROW(r.{quoted(one['name'])})), own.hash))"
+        for one in table["columns"]
+        if one["generated"] == "s"
+    )
+    values = ", ".join(f"r.{quoted(one['name'])}" for one in table["columns"] if one["generated"] == "")
+    return f"""SELECT json_build_object('rows', coalesce(max(found), 0),
+  'sums', coalesce(json_object_agg(part, total), json_build_object())) FROM (
+  SELECT one.part, count(*), sum(one.hash)::text FROM {name} AS r,
+    LATERAL (SELECT hashtextextended(format('%s', ROW({values})), 0) OFFSET 0) AS own (hash),
+    LATERAL (VALUES ('', own.hash){generated and f", {generated}"}) AS one (part, hash)
+   GROUP BY 1) AS sums (part, found, total)"""
 
 
 def broken(restored: Definition, constraint: t.Mapping[str, t.Any]) -> str:
@@ -108,7 +128,7 @@ def _differ(restored: Definition, present: Definition, columns: t.Sequence[str] 
 def merged(restored: Definition, present: Definition) -> dict[str, str]:
     """SQL for the user that copies restored rows into the present table, by purpose."""
     # PostgreSQL then refuses the statement. Otherwise, it would silently skip the rows that a policy hides.
-    complete = "SET row_security = off;\n" if present["owner_has_policies"] else ""
+    complete = "SET LOCAL row_security = off;\n" if present["owner_has_policies"] else ""
     return {purpose: complete + sql for purpose, sql in _merges(restored, present).items()}
 
 
@@ -136,11 +156,11 @@ def _merges(restored: Definition, present: Definition) -> dict[str, str]:
         # A column that is not copied would lose its values in all rows.
         if not columns or present["referenced"] or columns_now - set(columns):
             return {}
-        return {"replace all rows": f"BEGIN;\nDELETE FROM {alone(present)};\n{copied};\nCOMMIT;"}
+        return {"replace all rows": f"DELETE FROM {alone(present)};\n{copied};"}
     changed = [name for name in columns if name not in always and name not in keys]
     # ON CONFLICT would fire triggers for the rows that still exist, and refuses a deferrable key.
     missing = f"NOT EXISTS (SELECT FROM {alone(present)} AS present WHERE {_same_key(restored)})"
-    found = {"bring deleted rows back": f"{copied} AS restored\n  WHERE {missing};"}
+    found = {INSERTS: f"{copied} AS restored\n  WHERE {missing};"}
     if changed:
         names = ", ".join(map(quoted, changed))
         values = ", ".join(f"restored.{quoted(name)}" for name in changed)
@@ -148,7 +168,7 @@ def _merges(restored: Definition, present: Definition) -> dict[str, str]:
             f"UPDATE {alone(present)} AS present SET ({names}) = ROW({values})\n  FROM {then} AS restored"
             f" WHERE {_same_key(restored)}\n  AND {_differ(restored, present, changed)};"
         )
-    # Without ONLY, this would delete the rows of all tables that inherit from this one, because those are not restored.
+    # Without ONLY, this would delete the rows of all tables that inherit from this one. They are restored separately.
     found["delete rows that were added later"] = (
         f"DELETE FROM {alone(present)} AS present\n"
         f"  WHERE NOT EXISTS (SELECT FROM {then} AS restored WHERE {_same_key(restored)});"

@@ -8,7 +8,9 @@ from __future__ import annotations
 import re
 import typing as t
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import login_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier, literal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import encoded
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.names_sql import (
     beside,
     path,
@@ -35,14 +37,19 @@ def rows_out(table: Definition) -> list[str]:
     """The commands that write all rows to standard output. They call no code of the table's owner."""
     return [
         f"COPY {one['text']} ({stored(table)}) TO STDOUT (ENCODING {literal(table['encoding'])})"
-        for one in with_rows(table)
+        for one in [*with_rows(table), *table["chunks"]]
     ]
 
 
-def begun(table: Definition, owner: str, *, schemas: t.Sequence[str], published: bool, replaces: bool) -> str:
-    """The start of the load, for psql. The rows follow, as :func:`rows_out` writes them.
+def rows_in(table: Definition) -> str:
+    """The command that reads the rows, as :func:`rows_out` writes them."""
+    return f"COPY {restored_path(table)} ({stored(table)}) FROM STDIN (ENCODING {literal(table['encoding'])})"
 
-    :param schemas: where functions of the table may look up names, in addition to ``pg_catalog``.
+
+def begun(table: Definition, owner: str, settings: t.Mapping[str, str], *, published: bool, replaces: bool) -> str:
+    """The start of the load, for psql.
+
+    :param settings: the settings with which functions of the table run.
     :param published: whether subscribers would get the rows. They have no such table, so their subscription would stop.
     :param replaces: drop what an unfinished run has left.
     """
@@ -77,22 +84,11 @@ def begun(table: Definition, owner: str, *, schemas: t.Sequence[str], published:
     return f"""\\set ON_ERROR_STOP on
 \\set VERBOSITY terse
 SET ROLE {identifier(owner)};
-SET search_path = {", ".join(["pg_catalog", *map(identifier, schemas)])};
+{login_facts.applied(settings)}
 BEGIN;
-{_encoded(definition)}
+{encoded(definition)}
 SET standard_conforming_strings = on; SET client_encoding = UTF8;
-COPY {new} ({stored(table)}) FROM STDIN (ENCODING {literal(table["encoding"])});
 """
-
-
-def _encoded(sql: str) -> str:
-    """A command that runs the SQL, and whose text psql cannot misread.
-
-    The settings of the session tell psql where a quoted text ends, and code of the table's owner can change them. Then
-    psql would run a part of the text as its own command, such as ``\\!``, which starts a shell.
-    """
-    text = f"pg_catalog.convert_from(pg_catalog.decode('{sql.encode().hex()}', 'hex'), 'UTF8')"
-    return f"DO {literal(f'BEGIN EXECUTE {text}; END')};"
 
 
 def ended(table: Definition, *, published: bool, linked: bool) -> str:
@@ -101,13 +97,13 @@ def ended(table: Definition, *, published: bool, linked: bool) -> str:
     :param published: as for :func:`begun`. The table becomes an ordinary one, and subscribers do not get its old rows.
     :param linked: also add the foreign keys to other tables.
     """
-    lines = [_encoded(f"ALTER TABLE {restored_path(one)} SET LOGGED") for one in with_rows(table) if published]
+    lines = [encoded(f"ALTER TABLE {restored_path(one)} SET LOGGED") for one in with_rows(table) if published]
     lines += [r"\set ON_ERROR_STOP off", r"\set ON_ERROR_ROLLBACK on"]
     for number, part in enumerate(parts(table)):
-        lines += [rf"\warn part {number}", _encoded(part.sql)]
-    lines += [rf"\warn part {len(parts(table))}", _encoded(f"ANALYZE {restored_path(table)}"), "COMMIT;"]
+        lines += [rf"\warn part {number}", encoded(part.sql)]
+    lines += [rf"\warn part {len(parts(table))}", encoded(f"ANALYZE {restored_path(table)}"), "COMMIT;"]
     for number, part in enumerate(references(table, linked=linked), len(parts(table)) + 1):
-        lines += [rf"\warn part {number}", _encoded(f"DO {literal(_patient(part.sql))}")]
+        lines += [rf"\warn part {number}", encoded(f"DO {literal(_patient(part.sql))}")]
     return "\n".join([*lines, ""])
 
 

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import re
 import shutil
 import tempfile
@@ -16,6 +17,8 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_store, scratch, scratch_server
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import Accounts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier, literal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner, leashed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
@@ -29,9 +32,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     abandoned,
+    comparison_sql,
     creation_sql,
     facts,
     large_objects,
+    names_sql,
+    object_facts,
     points,
     rules,
 )
@@ -40,6 +46,17 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_
 
 #: Seconds to wait for the end of a killed run, which notices within a second.
 PATIENCE_SECONDS = 10.0
+#: A role of the copy that can read one table. To plan a SELECT, PostgreSQL calls the owner's functions in indexes and
+#: statistics, so the copy forgets these. Functions in a partition key remain.
+COUNTER = r"""\set ON_ERROR_STOP on
+SET session_replication_role = replica;
+CREATE ROLE {role} LOGIN;
+GRANT CONNECT ON DATABASE {database} TO {role};
+GRANT USAGE ON SCHEMA {schema} TO {role};
+GRANT SELECT ON {table} TO {role};
+UPDATE pg_class SET relrowsecurity = false, relhasindex = false WHERE oid IN ({parts});
+DELETE FROM pg_statistic_ext WHERE stxrelid IN ({parts});
+"""
 
 
 @dataclass(frozen=True)
@@ -48,7 +65,7 @@ class Order:
 
     ``tables``: with what the primary knows about each one, as :func:`loading.planned` returns it.
     ``through``: the repository that carries the rows to the primary.
-    ``existed``: the user says that the tables existed then.
+    ``existed``: the user says that the tables existed then. ``announced``: what the plan has named as left out.
     """
 
     tables: t.Mapping[Table, t.Mapping[str, t.Any]]
@@ -61,6 +78,7 @@ class Order:
     through: int = 1
     existed: bool = False
     timeout: float = 86400.0
+    announced: t.Sequence[str] = ()
 
     @property
     def database(self) -> str:
@@ -88,15 +106,20 @@ def extract(order: Order, place: scratch.Place, *, run: Runner, dry: bool = Fals
         # Rows of a killed run. They stay until now, because a run that has just left this host may still load them.
         stored.remove_files(left)
         definitions = {table: _definition(order, table, server) for table in _tables(order, server)}
+        left_out = object_facts.left_out(server.sql, list(order.tables), list(definitions))
         large_objects.demand_own_names(definitions)
         storing = replace(stored, client=replace(client, run=leashed(run)))
         for table, definition in definitions.items():
             _store(order, table, server, definition, storing, deadline)
             definition["large_objects"] = _store_objects(order, table, server, definition, storing, deadline)
+        # This comes last, because it changes the catalogs of the copy.
+        for table, definition in definitions.items():
+            definition["digest"] = _digest(server.sql, table, definition, deadline)
     return {
         "label": request.backup.label,
         "room": room,
         "definitions": {str(table): definition for table, definition in definitions.items()},
+        "left_out": {name: sql for name, sql in left_out.items() if name not in order.announced},
         "seconds": {**seconds, "total": round(time.monotonic() - begin, 1)},
     }
 
@@ -188,10 +211,17 @@ def _tables(order: Order, server: scratch_server.Server) -> list[Table]:
     databases = facts.databases(server.sql)
     if order.database not in databases:
         raise InputError(f"database {order.database} did not exist at {order.time}", possible=", ".join(databases))
-    found = facts.expanded(server.sql, order.tables)
+    found = facts.expanded(server.sql, [_as_named_then(server.sql, *one) for one in order.tables.items()])
     if not found:
         raise InputError(f"{', '.join(map(str, order.tables))} had no tables at {order.time}")
     return found
+
+
+def _as_named_then(server: LocalServer, table: Table, present: t.Mapping[str, t.Any]) -> Table:
+    """The name itself, if a table had it then. Otherwise, the name that the present table had."""
+    if not present["exists"] or facts.read(server, table.database, table.schema, table.name) is not None:
+        return table
+    return facts.named(server, table.database, present) or table
 
 
 def _definition(order: Order, table: Table, server: scratch_server.Server) -> dict[str, t.Any]:
@@ -205,7 +235,36 @@ def _definition(order: Order, table: Table, server: scratch_server.Server) -> di
             next_step="correct the name or the time",
         )
     rules.demand_supported(table, found)
-    return found
+    return {**found, **_around(server.sql, table, found, order.timeout)}
+
+
+def _around(server: LocalServer, table: Table, found: rules.Definition, timeout: float) -> dict[str, t.Any]:
+    """What only the copy still knows: objects that needed the table, code that it needed, and its chunks' layout."""
+    dimensions = []
+    if found["hypertable"]:
+        chunks = facts.timescale(server, table.database, "chunk (schema_name, table_name, status)")
+        rules.demand_uncompressed(table, found, chunks)
+        rows = facts.timescale(
+            server, table.database, "dimension (hypertable_id, column_name, interval_length, num_slices)"
+        )
+        dimensions = [row[1:] for row in rows if row[0] == found["hypertable"]]
+    return {
+        "objects": object_facts.objects(server, table.database, found, timeout),
+        "used": {kind: object_facts.used(server, table.database, found[kind]) for kind in ("code", "called")},
+        "dimensions": dimensions,
+    }
+
+
+def _digest(server: LocalServer, table: Table, found: rules.Definition, deadline: Deadline) -> tuple[t.Any, str]:
+    """Read the rows a second time, by their table's name as a client does. Returns their digest, or None and why."""
+    role, database, schema = f"resilience_counter_{found['oid']}", identifier(table.database), identifier(table.schema)
+    parts = ", ".join(f"{literal(one['text'])}::regclass" for one in [found, *found["partitions"], *found["chunks"]])
+    made = COUNTER.format(role=role, database=database, schema=schema, table=found["text"], parts=parts)
+    done = server.script(table.database, made, timeout=deadline.left())
+    if done.rc == 0:
+        query = f"\\set VERBOSITY terse\n{comparison_sql.digest(found, names_sql.alone(found))};"
+        done = replace(server, login=role).script(table.database, query, timeout=deadline.left())
+    return (json.loads(done.stdout), "") if done.stdout.strip() else (None, done.stderr.strip()[-500:])
 
 
 def _store(

@@ -8,6 +8,7 @@ The queries read only catalogs, so they call no code of the table's owner.
 
 from __future__ import annotations
 
+import csv
 import json
 import typing as t
 
@@ -15,7 +16,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accoun
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.names_sql import REPLACED, RESTORED, others
-from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table
+from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Table, with_heirs
 
 #: A table as :func:`read` returns it.
 Definition = dict[str, t.Any]
@@ -27,20 +28,36 @@ TABLES = """SELECT coalesce(json_agg(format('%s.%s', nspname, relname)), '[]')
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
  WHERE relkind IN ('r', 'p') AND nspname <> 'information_schema' AND nspname !~ '^pg_';
 """
+OF_USERS = "nspname <> 'information_schema' AND nspname !~ '^(pg|_timescaledb)_'"
 #: The tables that a ``*`` stands for. Partitions come with their table, and extensions create their own tables.
 ALL = f"""SELECT coalesce(json_agg(json_build_array(nspname, relname) ORDER BY c.oid), '[]')
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
- WHERE {{schema}} IN ('', nspname) AND nspname <> 'information_schema' AND nspname !~ '^pg_'
+ WHERE {{schema}} IN ('', nspname) AND {OF_USERS}
    AND (relkind = 'r' OR relkind = 'p' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid))
    AND relpersistence = 'p' AND relnatts > 0 AND NOT relispartition AND relname !~ '({RESTORED}|{REPLACED})$'
    AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e');
 """
+#: Each parent with a child whose rows are in the backups.
+CHILDREN = """
+SELECT coalesce(json_agg(json_build_array(above.nspname, p.relname, n.nspname, c.relname) ORDER BY c.oid), '[]')
+  FROM pg_inherits JOIN pg_class p ON p.oid = inhparent JOIN pg_namespace above ON above.oid = p.relnamespace
+  JOIN pg_class c ON c.oid = inhrelid JOIN pg_namespace n ON n.oid = c.relnamespace
+ WHERE p.relkind = 'r' AND c.relkind = 'r' AND c.relpersistence = 'p';
+"""
+#: With the OID, this identifies a renamed table. The OID is not enough, because another timeline uses it again.
+_CREATED_BY = "SELECT xmin::text::bigint FROM pg_attribute WHERE attrelid = c.oid AND attnum = -6"
+NAMED = f"""SELECT json_build_array(nspname, relname) FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+ WHERE c.oid = {{oid}} AND ({_CREATED_BY}) = {{created_by}};
+"""
+#: The schema of TimescaleDB's functions.
+TIMESCALE = "SELECT to_json(extnamespace::regnamespace::text) FROM pg_extension WHERE extname = 'timescaledb'"
 NUMBERS = """SELECT json_build_object(
   'database', (SELECT oid::bigint FROM pg_database WHERE datname = current_database()),
   'oids', coalesce(json_agg(part::bigint), '[]'),
   'files', array_remove(coalesce(array_agg(pg_relation_filenode(part)::bigint), ARRAY[]::bigint[]), NULL))
   FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace,
-       LATERAL (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid)) AS parts (part)
+       LATERAL (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid)
+                UNION SELECT inhrelid FROM pg_inherits WHERE inhparent = c.oid) AS parts (part)
  WHERE (nspname, relname) IN (SELECT name ->> 0, name ->> 1 FROM json_array_elements({names}) AS name);
 """
 SCHEMAS = "SELECT json_agg(nspname) FROM pg_namespace;"
@@ -48,8 +65,8 @@ SCHEMAS = "SELECT json_agg(nspname) FROM pg_namespace;"
 #: ``superuser``: also a role that can become one.
 #: ``resident``: whether the role owns a table in the schema.
 #: ``replacer``: another role that owns the schema. It can rename the schema, and put its own table in the place of one
-#: that is being loaded. ``schemas``: where no function or operator of another role can be called by mistake.
-#: ``published``: whether subscribers get the rows of new tables.
+#: that is being loaded. ``schemas``: those of the given ones in which no code of another role can be called by
+#: mistake. ``published``: whether subscribers get the rows of new tables.
 OWNER = f"""SELECT json_build_object(
   'superuser', EXISTS (SELECT FROM pg_roles s WHERE s.rolsuper AND pg_has_role(r.oid, s.oid, 'MEMBER')),
   'resident', EXISTS (SELECT FROM pg_class WHERE relnamespace = n.oid AND relowner = r.oid AND relkind IN ('r', 'p')),
@@ -58,7 +75,8 @@ OWNER = f"""SELECT json_build_object(
   'may_create', has_schema_privilege(r.oid, n.oid, 'CREATE'),
   'replacer', (SELECT min(o.rolname::text) {others("r.oid")} AND pg_has_role(o.oid, nspowner, 'MEMBER')),
   'schemas', (SELECT coalesce(json_agg(p.nspname), '[]') FROM pg_namespace p
-     WHERE p.nspname IN (r.rolname, n.nspname, 'public') AND has_schema_privilege(r.oid, p.oid, 'USAGE')
+     WHERE p.nspname IN (SELECT json_array_elements_text({{schemas}}))
+       AND has_schema_privilege(r.oid, p.oid, 'USAGE')
        AND NOT EXISTS (SELECT {others("r.oid")} AND has_schema_privilege(o.oid, p.oid, 'CREATE'))
        AND NOT EXISTS (SELECT FROM (SELECT proowner, pronamespace FROM pg_proc
                                     UNION ALL SELECT oprowner, oprnamespace FROM pg_operator) AS code (owner, place)
@@ -181,10 +199,27 @@ SELECT coalesce(json_agg(DISTINCT pg_describe_object(refclassid, refobjid, 0)), 
      SELECT 'pg_class'::regclass, c.oid
      UNION SELECT 'pg_class'::regclass, indexrelid FROM pg_index WHERE indrelid = c.oid
      UNION SELECT 'pg_attrdef'::regclass, oid FROM pg_attrdef WHERE adrelid = c.oid
+     UNION SELECT 'pg_statistic_ext'::regclass, oid FROM pg_statistic_ext WHERE stxrelid = c.oid
      UNION SELECT 'pg_constraint'::regclass, oid FROM pg_constraint WHERE conrelid = c.oid)"""
+#: The same for the triggers, policies and rules of the table and its partitions. The load does not need them.
+_CALLED = """
+SELECT coalesce(json_agg(DISTINCT pg_describe_object(used.refclassid, used.refobjid, 0)), '[]')
+  FROM pg_depend own JOIN pg_depend used USING (classid, objid)
+ WHERE classid IN ('pg_trigger'::regclass, 'pg_policy'::regclass, 'pg_rewrite'::regclass) AND own.deptype = 'a'
+   AND own.refclassid = 'pg_class'::regclass
+   AND own.refobjid IN (SELECT c.oid UNION SELECT relid::oid FROM pg_partition_tree(c.oid))
+   AND used.refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass, 'pg_type'::regclass)"""
+POLICY = """format('CREATE POLICY %I ON %s AS %s FOR %s TO %s%s%s', polname, polrelid::regclass,
+           CASE WHEN polpermissive THEN 'PERMISSIVE' ELSE 'RESTRICTIVE' END,
+           CASE polcmd WHEN 'r' THEN 'SELECT' WHEN 'a' THEN 'INSERT' WHEN 'w' THEN 'UPDATE' WHEN 'd' THEN 'DELETE'
+                       ELSE 'ALL' END,
+           (SELECT string_agg(CASE role WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(role)) END, ', ')
+              FROM unnest(polroles) AS role),
+           ' USING (' || pg_get_expr(polqual, polrelid) || ')',
+           ' WITH CHECK (' || pg_get_expr(polwithcheck, polrelid) || ')')"""
 #: SQL that gives a table with the same name the same privileges, triggers, policies and comments. Before each
 #: statement: the column, index, constraint, sequence or statistics that it needs, or null.
-_ATTACHED = """
+ATTACHED = f"""
 SELECT coalesce(json_agg(json_build_array(needs, sql) ORDER BY place, sql), '[]') FROM (
   SELECT 1 AS place, col::text AS needs,
          format('GRANT %s%s ON TABLE %I.%I TO %s%s', privilege_type, ' (' || quote_ident(col) || ')',
@@ -209,14 +244,7 @@ SELECT coalesce(json_agg(json_build_array(needs, sql) ORDER BY place, sql), '[]'
                    tgname)
     FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled <> 'O'
   UNION ALL
-  SELECT 4, NULL, format('CREATE POLICY %I ON %I.%I AS %s FOR %s TO %s%s%s', polname, n.nspname, c.relname,
-           CASE WHEN polpermissive THEN 'PERMISSIVE' ELSE 'RESTRICTIVE' END,
-           CASE polcmd WHEN 'r' THEN 'SELECT' WHEN 'a' THEN 'INSERT' WHEN 'w' THEN 'UPDATE' WHEN 'd' THEN 'DELETE'
-                       ELSE 'ALL' END,
-           (SELECT string_agg(CASE role WHEN 0 THEN 'PUBLIC' ELSE quote_ident(pg_get_userbyid(role)) END, ', ')
-              FROM unnest(polroles) AS role),
-           ' USING (' || pg_get_expr(polqual, polrelid) || ')',
-           ' WITH CHECK (' || pg_get_expr(polwithcheck, polrelid) || ')')
+  SELECT 4, NULL, {POLICY}
     FROM pg_policy WHERE polrelid = c.oid
   UNION ALL
   SELECT 5, NULL, format('ALTER TABLE %I.%I %s', n.nspname, c.relname, what)
@@ -224,7 +252,7 @@ SELECT coalesce(json_agg(json_build_array(needs, sql) ORDER BY place, sql), '[]'
                       CASE WHEN c.relforcerowsecurity THEN 'FORCE ROW LEVEL SECURITY' END,
                       'REPLICA IDENTITY ' || CASE c.relreplident WHEN 'f' THEN 'FULL' WHEN 'n' THEN 'NOTHING' END,
                       'OF ' || nullif(c.reloftype, 0)::regtype]) AS what
-   WHERE what IS NOT NULL
+   WHERE what IS NOT NULL AND c.relkind IN ('r', 'p')
   UNION ALL
   SELECT 5, i.relname, format('ALTER TABLE %I.%I %s %I', n.nspname, c.relname, what, i.relname)
     FROM pg_index JOIN pg_class i ON i.oid = indexrelid,
@@ -239,8 +267,8 @@ SELECT coalesce(json_agg(json_build_array(needs, sql) ORDER BY place, sql), '[]'
   UNION ALL
   SELECT 7, CASE WHEN named.type NOT IN ('table', 'trigger', 'policy') THEN object_names[cardinality(object_names)] END,
          format('%s ON %s %s IS %L', what,
-           CASE named.type WHEN 'table column' THEN 'COLUMN' WHEN 'table constraint' THEN 'CONSTRAINT'
-                           WHEN 'statistics object' THEN 'STATISTICS' ELSE upper(named.type) END, identity, text)
+           CASE WHEN named.type ~ ' column$' THEN 'COLUMN' WHEN named.type = 'table constraint' THEN 'CONSTRAINT'
+                WHEN named.type = 'statistics object' THEN 'STATISTICS' ELSE upper(named.type) END, identity, text)
     FROM (SELECT classoid, objoid, objsubid, 'COMMENT' AS what, description AS text FROM pg_description
           UNION ALL
           SELECT classoid, objoid, objsubid, format('SECURITY LABEL FOR %I', provider), label FROM pg_seclabel) AS told,
@@ -295,6 +323,13 @@ _FAMILY = """
 SELECT coalesce(json_agg(json_build_object('parent', inhparent::regclass, 'child', inhrelid::regclass,
          'bound', pg_get_expr(c.relpartbound, c.oid)) ORDER BY inhrelid, inhseqno), '[]')
   FROM pg_inherits WHERE inhrelid = c.oid OR inhparent = c.oid AND c.relkind <> 'p'"""
+#: The tables that inherit from it directly.
+_HEIRS = """
+SELECT coalesce(json_agg(json_build_object('schema', nspname, 'name', h.relname, 'text', h.oid::regclass,
+         'kind', h.relkind, 'persistence', h.relpersistence, 'bytes', pg_total_relation_size(h.oid)
+       ) ORDER BY h.oid), '[]')
+  FROM pg_inherits JOIN pg_class h ON h.oid = inhrelid JOIN pg_namespace ON pg_namespace.oid = h.relnamespace
+ WHERE inhparent = c.oid AND c.relkind = 'r' AND h.relpersistence <> 't'"""
 DEFINITION = f"""
 SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format('%I.%I', n.nspname, c.relname),
   'kind', c.relkind, 'persistence', c.relpersistence, 'comment', obj_description(c.oid, 'pg_class'),
@@ -305,7 +340,11 @@ SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format(
   'options', c.reloptions || (SELECT array_agg('toast.' || option) FROM pg_class x, unnest(x.reloptions) AS option
                                WHERE x.oid = c.reltoastrelid),
   'encoding', (SELECT pg_encoding_to_char(encoding) FROM pg_database WHERE datname = current_database()),
-  'created_by', (SELECT xmin::text::bigint FROM pg_attribute WHERE attrelid = c.oid AND attnum = -6),
+  'oid', c.oid::bigint, 'created_by', ({_CREATED_BY}),
+  'column_names', (SELECT json_object_agg(attnum, attname) FROM pg_attribute
+                    WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped),
+  'timescale', ({TIMESCALE}),
+  'heirs', ({_HEIRS}),
   'by', pg_get_partkeydef(c.oid),
   'partitions', ({_PARTITIONS}),
   'columns', ({_COLUMNS}),
@@ -315,7 +354,8 @@ SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format(
   'sequences', ({_SEQUENCES}),
   'statistics', ({_STATISTICS}),
   'code', ({_CODE}),
-  'attached', ({_ATTACHED}),
+  'called', ({_CALLED}),
+  'attached', ({ATTACHED}),
   'family', ({_FAMILY}),
   'moved', ({_MOVED}),
   'referenced', EXISTS (SELECT FROM pg_constraint WHERE conrelid <> c.oid
@@ -344,46 +384,89 @@ def schemas(server: LocalServer, database: str) -> list[str]:
     return found
 
 
-def expanded(server: LocalServer, asked: t.Iterable[Table]) -> list[Table]:
-    """The tables, with each ``*`` replaced by the tables that it stands for on this server."""
-    found = []
+def expanded(server: LocalServer, asked: t.Sequence[Table]) -> list[Table]:
+    """The tables that hold the rows under these names on this server: those of each ``*``, and those that inherit."""
+    database = asked[0].database
+    links = [(Table(database, *link[:2]), Table(database, *link[2:])) for link in ask(server, database, CHILDREN)]
+    whole = _hypertables(server, database) if links and ask(server, database, TIMESCALE) else {}
+    chunks = {child for parent, child in links if (parent.schema, parent.name) in whole}
+    found: list[Table] = []
     for one in asked:
-        if one.name:
-            found.append(one)
-        else:
-            names = ask(server, one.database, ALL.format(schema=literal(one.schema)))
-            found += [Table(one.database, *name) for name in names]
-    return list(dict.fromkeys(found))
+        names = [] if one.name else ask(server, database, ALL.format(schema=literal(one.schema)))
+        found += [one] if one.name else [table for name in names if (table := Table(database, *name)) not in chunks]
+    return with_heirs(found, [link for link in links if link[1] not in chunks])
+
+
+def named(server: LocalServer, database: str, table: t.Mapping[str, t.Any]) -> Table | None:
+    """The name that a table of another time has on this server. ``table``: its ``oid`` and ``created_by``."""
+    name = ask(server, database, NAMED.format(oid=int(table["oid"]), created_by=int(table["created_by"])))
+    return Table(database, *name) if name else None
 
 
 def numbers(server: LocalServer, asked: t.Sequence[Table]) -> dict[str, t.Any]:
     """The numbers by which WAL names the tables and their partitions: ``database``, ``oids`` and ``files``."""
-    names = json.dumps([(one.schema, one.name) for one in expanded(server, asked)], ensure_ascii=False)
-    found: dict[str, t.Any] = ask(server, asked[0].database, NUMBERS.format(names=literal(names)))
+    names = listed((one.schema, one.name) for one in expanded(server, asked))
+    found: dict[str, t.Any] = ask(server, asked[0].database, NUMBERS.format(names=names))
     return found
 
 
 def read(server: LocalServer, database: str, schema: str, name: str) -> Definition | None:
     """The definition of a table; None if nothing has this name.
 
+    The children of a hypertable of TimescaleDB are its ``chunks``, and no tables of their own. ``hypertable``: its id.
+
     :raises UnknownError: the database cannot be read.
     """
     found: Definition | None = ask(server, database, DEFINITION.format(schema=literal(schema), name=literal(name)))
-    return found
+    if found is None:
+        return None
+    hypertable = _hypertables(server, database).get((schema, name)) if found["timescale"] else None
+    if hypertable is None:
+        return {**found, "hypertable": None, "chunks": []}
+    return {
+        **found, "hypertable": hypertable, "chunks": found["heirs"], "heirs": [], "family": [],
+        "bytes": found["bytes"] + sum(one["bytes"] for one in found["heirs"]),
+        # In an ordinary table, this trigger would refuse every row.
+        "attached": [one for one in found["attached"] if not one[1].startswith("CREATE TRIGGER ts_insert_blocker ")],
+    }  # fmt: skip
 
 
-def owner(server: LocalServer, database: str, schema: str, name: str) -> dict[str, t.Any] | None:
+def _hypertables(server: LocalServer, database: str) -> dict[tuple[str, str], str]:
+    rows = timescale(server, database, "hypertable (id, schema_name, table_name)")
+    return {(schema, name): number for number, schema, name in rows}
+
+
+def timescale(server: LocalServer, database: str, columns: str) -> list[list[str]]:
+    """Columns of one of TimescaleDB's catalogs. COPY calls no code, and works without TimescaleDB's library."""
+    said = _said(server, database, f"COPY _timescaledb_catalog.{columns} TO STDOUT (FORMAT csv);", SECONDS)
+    return list(csv.reader(said.splitlines(keepends=True)))
+
+
+def owner(
+    server: LocalServer, database: str, schema: str, name: str, search_path: t.Sequence[str] = ()
+) -> dict[str, t.Any] | None:
     """What the role ``name`` may do in the schema; None if one of them is missing."""
-    found: dict[str, t.Any] | None = ask(server, database, OWNER.format(owner=literal(name), schema=literal(schema)))
+    query = OWNER.format(owner=literal(name), schema=literal(schema), schemas=listed(search_path))
+    found: dict[str, t.Any] | None = ask(server, database, query)
     return found
+
+
+def listed(values: t.Iterable[t.Any]) -> str:
+    """The values as a JSON array in SQL."""
+    return literal(json.dumps(list(values), ensure_ascii=False))
 
 
 def ask(server: LocalServer, database: str, query: str, timeout: float = SECONDS) -> t.Any:
     """The answer of a query that returns JSON."""
+    said = _said(server, database, query, timeout)
+    return json.loads(said) if said.strip() else None
+
+
+def _said(server: LocalServer, database: str, query: str, timeout: float) -> str:
     done = server.reader().script(database, query, timeout=timeout)
     if done.rc != 0 or done.stderr.strip():
         raise UnknownError(
             f"database {database} cannot be read: {done.stderr.strip()[-500:]}",
             next_playbook="site",
         )
-    return json.loads(done.stdout) if done.stdout.strip() else None
+    return done.stdout

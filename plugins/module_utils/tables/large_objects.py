@@ -29,7 +29,7 @@ OWNED = """SELECT json_build_object('oids', coalesce(json_agg(oid::bigint) FILTE
 PAGES = """COPY (SELECT object, coalesce(pageno, 0) * current_setting('block_size')::bigint / 4, coalesce(data, '')
   FROM unnest(ARRAY{oids}::oid[]) AS object LEFT JOIN pg_largeobject ON loid = object) TO STDOUT;"""
 #: 131072 opens an object for writing. An object that still exists keeps its privileges.
-WRITTEN = """-- This overwrites the current content of these large objects. No copy of that content stays.
+WRITTEN = """/* This overwrites the current content of these large objects. No copy of that content stays. */
 SELECT count(lo_create(object))
   FROM (SELECT object FROM {pages} EXCEPT SELECT oid FROM pg_largeobject_metadata) AS lost;
 SELECT count(lo_truncate(lo_open(object, 131072), 0)) FROM (SELECT DISTINCT object FROM {pages}) AS restored;

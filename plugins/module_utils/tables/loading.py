@@ -1,78 +1,55 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Load restored rows beside each current table, with the rights of the table's owner, and compare both tables.
+"""Load restored rows beside each current table, with the rights of the table's owner.
 
-A temporary role is a member of the owner only. So code that the owner hid in the table cannot gain rights, even if it
-resets the role. Table, indexes and constraints appear in one transaction: a killed run leaves nothing behind.
+Table, indexes and constraints appear in one transaction: a killed run leaves nothing behind.
 """
 
 from __future__ import annotations
 
-import contextlib
 import json
-import re
-import secrets
-import shlex
 import shutil
 import typing as t
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta, timezone
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import operation_lock
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import QUIET
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import (
-    IN_ENGLISH,
-    identifier,
-    literal,
-    verifier,
-)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner, leashed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
-    CommandError,
     InputError,
     RefusedError,
-    UnknownError,
+    ResilienceError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import target_time
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     abandoned,
-    comparison_sql,
     creation_sql,
     facts,
     large_objects,
+    logins,
     names_sql,
+    object_facts,
+    outcome,
+    report_rules,
     rules,
-    swap_sql,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules import Definition, Table
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.stored_rows import StoredRows
 
-#: The temporary role. Its password is valid only long enough to log in.
-ROLE = "resilience_restorer"
-LOGIN_SECONDS = 120
-#: Removes the role, also the one of a killed run. PostgreSQL keeps a role that owns something in another database. Such
-#: a role gets another name, because its sessions and functions must not get the rights of the next table's owner.
-NO_ROLE = rf"""
-SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{ROLE}';
-SELECT format('REVOKE %I FROM {ROLE}', pg_get_userbyid(roleid)) FROM pg_auth_members
- WHERE member = to_regrole('{ROLE}') \gexec
-ALTER ROLE {ROLE} NOLOGIN PASSWORD NULL;
-DROP OWNED BY {ROLE};
-DROP ROLE {ROLE};
-SELECT format('ALTER ROLE {ROLE} RENAME TO %I', '{ROLE}_' || oid) FROM pg_roles WHERE rolname = '{ROLE}' \gexec
-"""
 #: Whether the time is in the future, and whether later WAL is archived.
 ARCHIVED = """SELECT json_build_array(to_timestamp({moment}) > now(),
   coalesce(last_archived_time > to_timestamp({moment}), false)) FROM pg_stat_archiver"""
-#: Reads the SQL before and after the rows from standard input. Without the last line of COPY, nothing is committed.
+#: Reads the SQL before the rows, their COPY, and the SQL after them from standard input. psql gets the rows on another
+#: channel than its commands, so no row can become a command. It gets the COMMIT only if all rows were read.
 LOAD = r"""
-IFS= read -r -d '' begun; IFS= read -r -d '' ended
+IFS= read -r -d '' begun; IFS= read -r -d '' copy; IFS= read -r -d '' ended
 trap 'trap - TERM; kill 0' TERM
-{ printf '%s' "$begun"; { ROWS; } && printf '\\.\n%s' "$ended"; } </dev/null | PSQL &
+file=$(mktemp) && exec 3>"$file" && rm "$file" || exit
+{ { ROWS; } && printf '%s' "$ended" >&3; } </dev/null | "$@" -f <(printf '%s' "$begun") -c "$copy" -f /dev/fd/3 &
 wait $!
 """
 #: Seconds to wait for the end of a killed run, which notices within a second.
@@ -136,29 +113,59 @@ def planned(server: LocalServer, tables: t.Sequence[Table], moment: float, owner
     # The next step removes rows that no other run needs.
     with operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS):
         known = facts.tables(server, database)
-        found = {str(table): _present(server, table, owner, known) for table in facts.expanded(server, tables)}
-    # Only the temporary copy knows which tables a * stood for.
-    unknown = {"exists": False, "created_by": None, "similar": ()}
-    asked = {str(table): found.get(str(table), unknown) for table in tables}
-    return {"database": database, "archived": archived, "tables": asked, "numbers": facts.numbers(server, tables)}
+        expanded = facts.expanded(server, tables)
+        found = {table: _present(server, table, owner) for table in expanded}
+    left_out = list(object_facts.left_out(server, tables, expanded))
+    return {
+        "database": database,
+        "archived": archived,
+        # Only the temporary copy knows which tables a * stood for.
+        "tables": {str(table): _known(table, found.get(table), known) for table in tables},
+        "numbers": facts.numbers(server, tables),
+        "left_out": left_out,
+        "plan": report_rules.plan(filter(None, found.values()), owner, left_out),
+    }
 
 
-def _present(server: LocalServer, table: Table, owner: str | None, known: t.Sequence[str]) -> dict[str, t.Any]:
-    """What is known of the present table. ``known``: all tables of its database."""
+def _present(server: LocalServer, table: Table, owner: str | None) -> Definition | None:
+    """The present table, if a table can be restored beside it."""
     present = facts.read(server, table.database, table.schema, table.name)
     if present is not None:
         rules.demand_supported(table, present)
-        role = owner or present["owner"]
-        rights = facts.owner(server, table.database, table.schema, role)
-        rules.demand_safe_owner(table, role, rights, present["code"])
+        _safe_owner(server, table, owner, present, present)
     if present is None or any(column["object"] for column in present["columns"]):
         _demand_free_names(server, large_objects.table_of(table), None)
     _demand_free_names(server, table, present)
-    return {
-        "exists": present is not None,
-        "created_by": None if present is None else present["created_by"],
-        "similar": rules.similar(f"{table.schema}.{table.name}", known) if present is None else [],
-    }
+    return present
+
+
+def _known(table: Table, present: Definition | None, known: t.Sequence[str]) -> dict[str, t.Any]:
+    """What the extraction needs to know of the present table. ``known``: all tables of its database."""
+    if present is not None:
+        return {"exists": True, "oid": present["oid"], "created_by": present["created_by"], "similar": []}
+    similar = rules.similar(f"{table.schema}.{table.name}", known) if table.name else []
+    return {"exists": False, "oid": None, "created_by": None, "similar": similar}
+
+
+def _safe_owner(
+    server: LocalServer, table: Table, chosen: str | None, old: Definition, present: Definition | None
+) -> tuple[str, t.Mapping[str, t.Any]]:
+    """The role that loads the table, and what it may do.
+
+    :raises RefusedError: it cannot load the table, or would run code of a role with fewer rights.
+    """
+    owner = chosen or (present or old)["owner"]
+    rights = facts.owner(server, table.database, table.schema, owner)
+    foreign = []
+    if rights is not None and rights["superuser"]:
+        names = [name for one in (old, present) if one for name in [*one["code"], *one["called"]]]
+        now = object_facts.used(server, table.database, names)
+        # Another role could create what is missing.
+        foreign = [name for name in dict.fromkeys([*names, *now]) if name not in now or now[name]["foreign"]]
+        if present and present["owner"] not in object_facts.related(server, table.database, owner, [])["superusers"]:
+            foreign.append(f"table {present['text']}")
+    rules.demand_safe_owner(table, owner, rights, foreign, known=chosen is not None or present is not None)
+    return owner, rights or {}
 
 
 def _demand_free_names(server: LocalServer, table: Table, definition: Definition | None) -> Definition | None:
@@ -189,64 +196,118 @@ def _demand_free_names(server: LocalServer, table: Table, definition: Definition
 
 def load(
     orders: t.Sequence[Order], member: t.Mapping[str, t.Any], client: Client, *, run: Runner, dry: bool = False
-) -> dict[str, dict[str, t.Any]]:
-    """Create each table with its rows, and compare it with the present one. Returns the results by table.
+) -> tuple[dict[Table, dict[str, t.Any]], dict[Table, str]]:
+    """Create each table with its rows, and compare it. Returns the results, and why other tables were not restored.
+
+    All tables are checked before the first one is loaded. A table that fails later does not stop the others.
 
     :param dry: only check whether this is possible.
-
     :raises RefusedError: a table cannot be created beside the present one, or the disk is too small.
-    :raises UnknownError: the rows could not be loaded. The transaction was rolled back.
+    :raises UnknownError: no table could be loaded.
     """
+    server, named = LocalServer.of(member, run), {order.table: order for order in orders}
+    ordered = [named[table] for table in rules.parents_first({one.table: one.definition for one in orders})]
+    found, errors = {}, {}
     with operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS), abandoned.watched(lambda: None):
-        return {str(order.table): _load(order, member, client, run=run, dry=dry) for order in orders}
+        checked = [_checked(server, order) for order in ordered]
+        _demand_room(member, sum(one.bytes for one in checked))
+        together = [one.definition["text"] for one in ordered]
+        for one in [] if dry else checked:
+            try:
+                found[one.order.table] = _load(server, client, one, together)
+            except ResilienceError as error:
+                errors[one.order.table] = error
+                together.remove(one.order.definition["text"])
+    if errors and not found:
+        first = next(iter(errors.values()))
+        first.changed = any(error.changed for error in errors.values())
+        raise first
+    return found, {
+        table: f"{error.message}. Next: {error.next_step or 'run it again'}." for table, error in errors.items()
+    }
 
 
-def _load(order: Order, member: t.Mapping[str, t.Any], client: Client, *, run: Runner, dry: bool) -> dict[str, t.Any]:
-    server, table, old = LocalServer.of(member, run), order.table, order.definition
-    present = facts.read(server, table.database, table.schema, table.name)
-    owner = order.owner or (present or old)["owner"]
-    rights = facts.owner(server, table.database, table.schema, owner)
-    known = order.owner is not None or present is not None
-    rules.demand_safe_owner(table, owner, rights, old["code"], known=known)
+class _Checked(t.NamedTuple):
+    """An order that can be loaded. ``wanted``: its pages and its table, each with what an unfinished run has left."""
+
+    order: Order
+    owner: str
+    published: bool
+    wanted: list[tuple[Order, Definition | None]]
+    dropped: bool
+
+    @property
+    def bytes(self) -> int:
+        """The table and its WAL. PostgreSQL copies a published table once more."""
+        return (3 if self.published else 2) * int(self.order.definition["bytes"] + self.order.objects["bytes"])
+
+
+def _checked(server: LocalServer, order: Order) -> _Checked:
+    present, _renamed = outcome.current(server, order.table, order.definition)
+    rules.demand_printable([order.definition, present])
+    owner, rights = _safe_owner(server, order.table, order.owner, order.definition, present)
     wanted = [(one, _demand_free_names(server, one.table, one.definition)) for one in (order.pages, order) if one]
-    published = rights is not None and rights["published"]
-    # The table and its WAL. PostgreSQL copies a published table once more.
-    _demand_room(member, (3 if published else 2) * (old["bytes"] + order.objects["bytes"]))
-    if dry:
-        return {}
-    trusted = rights is not None and not rights["superuser"]
-    # Functions of the table look up names as the application does, but not where others could hide a function.
-    safe = rights["schemas"] if rights is not None and trusted else []
-    schemas = [one for one in dict.fromkeys([owner, table.schema, "public"]) if one in safe]
-    for one, left in wanted:
-        begun = creation_sql.begun(
-            one.definition, owner, schemas=schemas, published=published, replaces=left is not None
-        )
-        ended = creation_sql.ended(one.definition, published=published, linked=order.linked)
-        restored, complaints = _created(one, server, owner, client, f"{begun}\0{ended}\0", left)
-    # Clients may have changed the present table during the load.
-    present = facts.read(server, table.database, table.schema, table.name)
-    rules.demand_printable([old, restored, present])
-    failed = creation_sql.failed(old, complaints, linked=order.linked)
+    return _Checked(order, owner, rights["published"], wanted, present is None)
+
+
+def _load(server: LocalServer, client: Client, checked: _Checked, together: t.Sequence[str]) -> dict[str, t.Any]:
+    order, table, old = checked.order, checked.order.table, checked.order.definition
+    # The swap of a dropped table also needs the functions of its triggers and policies.
+    then = {**(old["used"]["called"] if checked.dropped else {}), **old["used"]["code"]}
+    changed = rules.changed_code(then, object_facts.used(server, table.database, list(then)))
+    settings = logins.settings(server, table, checked.owner).safe
+    made: list[Definition] = []
+    try:
+        for one, left in checked.wanted:
+            touched = True
+            done = _piped(server, client, checked, one, settings, replaces=left is not None)
+            restored = facts.read(server, table.database, table.schema, names_sql.beside(one.table.name))
+            # After a failed load, the table of the unfinished run is still there, with the rows of another time.
+            if restored is None or (left is not None and restored["created_by"] == left["created_by"]):
+                touched = bool(made)
+                raise rules.not_loaded(table, order.time, done.stderr.strip()[-500:], changed)
+            made.append(restored)
+        pages = made[0]["text"] if order.pages else None
+        found = outcome.of(outcome.Loaded(server, table, old, made[-1], pages, together, order.timeout))
+    except ResilienceError as error:
+        error.changed = touched
+        raise
+    failed = creation_sql.failed(old, done.stderr, linked=order.linked)
+    parts = [*creation_sql.parts(old), *creation_sql.references(old, linked=order.linked)]
+    sql = [one.sql for one in parts if one.name in failed]
     if others := order.objects["others"]:
         failed["large objects"] = (
             f"{others} of them did not belong to {old['owner']}. To read them, use the playbook restore_copy"
         )
-    return {"missing_parts": failed, **_answer(order, server, owner, restored, present, trusted=trusted)}
+    return {"missing_parts": failed, "missing_sql": sql, "changed_code": changed, **found}
 
 
-def _created(
-    order: Order, server: LocalServer, owner: str, client: Client, script: str, left: Definition | None
-) -> tuple[Definition, str]:
-    """Run the load. Returns the new table, and psql's complaints. ``left``: the table of an unfinished run."""
-    table = order.table
-    with _login(server, owner) as login:
-        done = login.pipe(order, client, script)
-    restored = facts.read(server, table.database, table.schema, names_sql.beside(table.name))
-    # After a failed load, the table of the unfinished run is still there, with the rows of another time.
-    if restored is None or (left is not None and restored["created_by"] == left["created_by"]):
-        raise UnknownError(f"the rows of {table} could not be loaded: {done.stderr.strip()[-500:]}")
-    return restored, done.stderr
+def _piped(
+    server: LocalServer,
+    client: Client,
+    checked: _Checked,
+    order: Order,
+    settings: t.Mapping[str, str],
+    *,
+    replaces: bool,
+) -> Completed:
+    """Run the load of one table: SQL, the rows from the repository, SQL."""
+    table, stored = order.definition, StoredRows(client, order.through, order.passphrase)
+    scripts = [
+        creation_sql.begun(table, checked.owner, settings, published=checked.published, replaces=replaces),
+        creation_sql.rows_in(table),
+        creation_sql.ended(table, published=checked.published, linked=order.linked),
+    ]
+    program = LOAD.replace("ROWS", stored.reading(order.table), 1)
+    with logins.of(server, checked.owner) as login:
+        return leashed(server.run)(
+            ["bash", "--norc", "-o", "pipefail", "-c", program, "load", *login.server.psql(order.table.database)],
+            timeout=order.timeout,
+            user=server.os_user,
+            env={**stored.env, "PGPASSWORD": login.password},
+            stdin="".join(f"{one}\0" for one in scripts),
+            check=False,
+        )
 
 
 def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> bool:
@@ -267,7 +328,7 @@ def keep(server: LocalServer, table: Table, time: str, *, dry: bool = False) -> 
     comment = f"{table.schema}.{table.name} as it was at {time}, restored by fraiseql.resilience"
     with (
         operation_lock.alone("tables", "restore_table", wait=PATIENCE_SECONDS),
-        _login(server, restored["owner"]) as login,
+        logins.of(server, restored["owner"]) as login,
     ):
         login.ask(table.database, f"COMMENT ON TABLE {restored['text']} IS {literal(comment)};")
     return True
@@ -284,116 +345,3 @@ def _demand_room(member: t.Mapping[str, t.Any], size: int) -> None:
             next_step=f"enlarge the disk of {member['data_dir']}, or delete files on it that do not belong to"
             " PostgreSQL",
         )
-
-
-# The owner's rights --------------------------------------------------------------------------------------------------
-
-
-@dataclass(frozen=True)
-class _Login:
-    """A login that has the rights of one role, and no others."""
-
-    server: LocalServer
-    owner: str
-    password: str
-
-    def ask(self, database: str, script: str, *, timeout: float = 60.0) -> str:
-        """Run SQL as the owner. Returns its output.
-
-        :raises UnknownError: a statement failed.
-        """
-        text = f"\\set ON_ERROR_STOP on\nSET ROLE {identifier(self.owner)};\n{script}"
-        done = self.server.script(database, text, timeout=timeout, env={"PGPASSWORD": self.password})
-        if done.rc != 0:
-            found = re.search(r"(?:ERROR|FATAL): +(.*)", done.stderr)
-            reason = found[1] if found else done.stderr.strip()[-500:]
-            raise UnknownError(f"PostgreSQL refused SQL that this module ran as role {self.owner}: {reason}")
-        return done.stdout
-
-    def pipe(self, order: Order, client: Client, script: str) -> Completed:
-        """Run the load: SQL, the rows from the repository, SQL."""
-        stored = StoredRows(client, order.through, order.passphrase)
-        psql = shlex.join([*self.server.psql(order.table.database), "-f", "-"])
-        program = LOAD.replace("PSQL", psql, 1).replace("ROWS", stored.reading(order.table), 1)
-        return leashed(self.server.run)(
-            ["bash", "-o", "pipefail", "-c", program],
-            timeout=order.timeout,
-            user=self.server.os_user,
-            env={**stored.env, "PGPASSWORD": self.password},
-            stdin=script,
-            check=False,
-        )
-
-
-@contextlib.contextmanager
-def _login(server: LocalServer, owner: str) -> t.Iterator[_Login]:
-    password = secrets.token_urlsafe(24)
-    until = datetime.now(timezone.utc) + timedelta(seconds=LOGIN_SECONDS)
-    made = f"""{QUIET}{NO_ROLE}
-\\set ON_ERROR_STOP on
-CREATE ROLE {ROLE};
-ALTER ROLE {ROLE} {IN_ENGLISH};
-ALTER ROLE {ROLE} LOGIN NOSUPERUSER PASSWORD {literal(verifier(password))} VALID UNTIL '{until:%Y-%m-%d %H:%M:%S}+00';
-GRANT {identifier(owner)} TO {ROLE};
-"""
-    done = server.script("postgres", made, timeout=60)
-    if done.rc != 0:
-        raise UnknownError(
-            f"could not create the temporary role {ROLE} with the rights of {owner}: {done.stderr.strip()[-500:]}"
-        )
-    try:
-        yield _Login(replace(server, login=ROLE), owner, password)
-    finally:
-        with contextlib.suppress(CommandError):
-            server.script("postgres", NO_ROLE, timeout=60)
-
-
-# Compare -------------------------------------------------------------------------------------------------------------
-
-
-def _answer(
-    order: Order, server: LocalServer, owner: str, restored: Definition, present: Definition | None, *, trusted: bool
-) -> dict[str, t.Any]:
-    own = [restored["text"]]
-    comparison, why = None, "the table does not exist any more"
-    if present is not None:
-        guard = comparison_sql.guarded(own, [present["text"]], trusted=trusted)
-        if present["owner"] == restored["owner"]:
-            guard = comparison_sql.guarded([*own, present["text"]], [], trusted=trusted)
-        comparison, why = _counted(order, server, owner, guard + comparison_sql.compared(restored, present))
-    broken = {}
-    for one in order.definition["constraints"]:
-        if one["type"] == "f" and not one["self"]:
-            guard = comparison_sql.guarded(own, [one["references"]], trusted=trusted)
-            found, reason = None, "a foreign key with PERIOD is not checked"
-            if not one.get("period"):
-                found, reason = _counted(order, server, owner, guard + comparison_sql.broken(restored, one))
-            broken[one["name"]] = found or {"rows": None, "reason": reason}
-    blocked = swap_sql.blocking(order.definition, present)
-    merge = {} if present is None else comparison_sql.merged(restored, present)
-    pages = names_sql.restored_path(order.pages.definition) if order.pages else None
-    written = [large_objects.WRITTEN.format(pages=pages)] if pages else []
-    if pages:
-        merge["bring large objects back"] = "\n".join(["BEGIN;", *written, "COMMIT;"])
-    return {
-        "restored": restored["text"],
-        "comparison": comparison,
-        "not_compared": why,
-        "changed_columns": [] if present is None else comparison_sql.left_out(restored, present),
-        "broken_references": broken,
-        "blocks_swap": blocked,
-        "large_objects": pages,
-        "merge": merge,
-        "swap": None if blocked else swap_sql.swapped(order.definition, restored, present, written),
-        "not_kept": [] if blocked else swap_sql.not_kept(order.definition, restored, present),
-    }
-
-
-def _counted(order: Order, server: LocalServer, owner: str, query: str) -> tuple[dict[str, t.Any] | None, str]:
-    """The answer of a query, or None and the reason. Each query may last longer than a password is valid."""
-    script = f"BEGIN READ ONLY;\n{query};\n"
-    with _login(server, owner) as login:
-        try:
-            return json.loads(login.ask(order.table.database, script, timeout=order.timeout)), ""
-        except UnknownError as error:
-            return None, error.message

@@ -108,6 +108,11 @@ def chosen(found: t.Sequence[Mistake], kind: str, tables: str, since: float) -> 
             f"several transactions may be the mistake in {tables}",
             possible="; ".join(one.told(kind, tables) for one in (first, *others)),
             next_step="choose one of these times. The command below has the first one",
-            next_variables={"resilience_restore_time": first.before, "resilience_restore_before": None},
+            # The search has seen the table, although one with its name may have been created later.
+            next_variables={
+                "resilience_restore_time": first.before,
+                "resilience_restore_before": None,
+                "resilience_table_existed": True,
+            },
         )
     return first

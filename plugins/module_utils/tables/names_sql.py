@@ -72,8 +72,8 @@ def with_rows(table: Definition) -> list[t.Mapping[str, t.Any]]:
 
 
 def alone(table: Definition) -> str:
-    """The table without the tables that inherit from it. A partitioned table has no rows without its partitions."""
-    return table["text"] if table["by"] is not None else f"ONLY {table['text']}"
+    """The table without the tables that inherit from it. Partitions and chunks are part of their table."""
+    return table["text"] if table["by"] is not None or table["hypertable"] else f"ONLY {table['text']}"
 
 
 def others(role: str) -> str:

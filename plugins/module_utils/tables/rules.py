@@ -12,7 +12,11 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    InputError,
+    RefusedError,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.wal_records import COMMIT_TIME, RECORD
 
 #: A table as ``facts.read`` returns it.
@@ -22,13 +26,8 @@ PART = re.compile(r'"((?:[^"]|"")+)"|([^".]+)')
 EXAMPLE = 'shop.public.invoices. A name with a dot needs double quotes: shop.public."old.invoices"'
 #: The comment of a restored table until its run has ended. The next run replaces such a table.
 UNFINISHED = "fraiseql.resilience: this restore has not ended. The next restore of the table replaces it."
-#: The start of each part of the printed SQL. The owner of a database can change these settings so that psql misreads
-#: where a text or a name ends, and runs a part of it as a command, such as ``\!``, which starts a shell.
-#: The last line lets the statements take any time.
-READ_AS_WRITTEN = """SET client_encoding = 'UTF8';
-SET standard_conforming_strings = on;
-SELECT set_config(name, '0', false) FROM pg_settings WHERE name IN ('statement_timeout', 'transaction_timeout');
-"""
+#: Parts of a definition that other roles can change. They are cleaned or left out, and refuse nothing.
+OF_OTHERS = ("dependents", "objects", "used", "digest")
 #: A terminal obeys control characters when it shows the printed SQL, or when the user pastes it.
 CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")
 #: Comments and expressions may have tabs and several lines.
@@ -90,20 +89,37 @@ def parse(names: t.Sequence[str]) -> list[Table]:
     return tables
 
 
+def with_heirs(tables: t.Iterable[Table], links: t.Sequence[tuple[Table, Table]]) -> list[Table]:
+    """The tables, and all that inherit from them. ``links``: each parent with a child."""
+    found = dict.fromkeys(tables)
+    while more := [child for parent, child in links if parent in found and child not in found]:
+        found |= dict.fromkeys(more)
+    return list(found)
+
+
+def extracted(tables: t.Sequence[Table], definitions: t.Mapping[str, Definition]) -> dict[Table, Definition]:
+    """The definitions of the tables, and of those that inherit from them."""
+    known = {Table.parse(name): one for name, one in definitions.items()}
+    heirs = [(table, Table(table.database, h["schema"], h["name"])) for table in known for h in known[table]["heirs"]]
+    return {table: known[table] for table in with_heirs(tables, [link for link in heirs if link[1] in known])}
+
+
 def similar(table: str, known: t.Sequence[str]) -> list[str]:
     """The known names that look like this one, best first."""
     return difflib.get_close_matches(table, known, n=5, cutoff=0.5)
 
 
 def demand_printable(found: object, key: str = "") -> None:
-    """Check a definition, or its part ``key``. Other roles can add dependents, so :func:`_remarks` cleans these.
+    """Check a definition, or its part ``key``.
 
     :raises RefusedError: a control character would get into the printed SQL.
     """
+    if key in OF_OTHERS:
+        return
     if isinstance(found, dict):
         for name, value in found.items():
             demand_printable(value, name)
-    elif isinstance(found, list) and key != "dependents":
+    elif isinstance(found, list):
         for value in found:
             demand_printable(value, key)
     elif isinstance(found, str) and (CONTROL if key in ("schema", "name", "text") else CONTROL_IN_SQL).search(found):
@@ -120,7 +136,7 @@ def demand_supported(table: Table, found: Definition) -> None:
     :raises RefusedError: it, or one of its partitions, is something else.
     """
     demand_printable(found)
-    for one in [found, *found["partitions"]]:
+    for one in [found, *found["partitions"], *found["chunks"]]:
         name = table if one is found else one["text"]
         if one["kind"] not in ("r", "p"):
             kind, step = KINDS.get(one["kind"], ("something else", None))
@@ -133,13 +149,27 @@ def demand_supported(table: Table, found: Definition) -> None:
         raise RefusedError(f"{table} has no values to restore: it has no columns, or only generated columns")
 
 
+def demand_uncompressed(table: Table, found: Definition, chunks: t.Iterable[t.Sequence[str]]) -> None:
+    """Require a hypertable whose chunks hold their rows. ``chunks``: schema, name and status of all chunks.
+
+    :raises RefusedError: only TimescaleDB's library can read some rows, and the temporary copy runs without it.
+    """
+    compressed = {(schema, name) for schema, name, status in chunks if int(status) & 1}
+    if own := [one["text"] for one in found["chunks"] if (one["schema"], one["name"]) in compressed]:
+        raise RefusedError(
+            f"the rows of the hypertable {table} cannot be copied, because {len(own)} of its chunks were compressed",
+            given=", ".join(own[:5]),
+            next_step="restore the whole cluster, with the playbook restore",
+        )
+
+
 def demand_safe_owner(
     table: Table, owner: str, facts: t.Mapping[str, t.Any] | None, code: t.Sequence[str], *, known: bool = True
 ) -> None:
     """Require an owner with whose rights the rows can be loaded.
 
     :param facts: what the role may do (``facts.owner``).
-    :param code: functions, operators and types of the table that PostgreSQL does not bring itself.
+    :param code: functions, operators, types and tables that a role without superuser rights can change.
     :param known: whether the primary or the user named the owner, and not only the host with the temporary copy.
     :raises RefusedError: the role is missing, may not create tables, or would run others' code.
     """
@@ -230,64 +260,60 @@ def created_later(waldump: str, transaction: int, moment: float) -> bool:
     return False
 
 
-def report(table: Table, time: str, found: t.Mapping[str, t.Any]) -> list[str]:
-    """The result for people, line by line. ``found`` is the result of a load."""
-    lines = [f"{found['restored']} in database {table.database} has the rows of {time}."]
-    counted = found["comparison"]
-    if counted is None:
-        lines.append(f"The tables were not compared: {found['not_compared']}.")
-    elif "different" in counted:
-        lines.append(
-            f"Rows only in {found['restored']}: {counted['only_then']}. Rows only in the current table:"
-            f" {counted['only_now']}. Rows that differ: {counted['different']}."
-        )
-    else:
-        lines.append(
-            f"Without a primary key, only the numbers of rows are compared: {counted['rows_then']} then,"
-            f" {counted['rows_now']} now."
-        )
-    if found["changed_columns"]:
-        lines.append(
-            "Columns were added, dropped or changed since then, and a swap undoes this. The comparison and the SQL that"
-            f" merges rows leave them out: {', '.join(found['changed_columns'])}."
-        )
-    lines += [f"{name} could not be restored: {reason}." for name, reason in found["missing_parts"].items()]
-    for name, broken in found["broken_references"].items():
-        if broken["rows"] is None:
-            lines.append(f"Rows that break the foreign key {name} were not looked for: {broken['reason']}.")
-        elif broken["rows"]:
-            more = ", …" if broken["rows"] > len(broken["first"]) else ""
-            listed = f"{broken['columns']} = {'; '.join(broken['first'])}{more}"
-            lines.append(f"Restored rows that break the foreign key {name}: {broken['rows']} ({listed}).")
-    return lines
+def parents_first(tables: t.Mapping[Table, Definition]) -> list[Table]:
+    """The tables, each after its parents and after those that its foreign keys refer to, unless they form a circle."""
+    named = {part["text"]: table for table, one in tables.items() for part in [one, *one["partitions"]]}
+    needs: dict[Table, list[Table]] = {table: [] for table in tables}
+    for table, one in tables.items():
+        for text in [key["text"] for key in [*one["referenced_by"], *one["heirs"]]]:
+            if text in named:
+                needs[named[text]].append(table)
+    found: list[Table] = []
+
+    def visit(table: Table) -> None:
+        if table in needs:
+            for other in needs.pop(table):
+                visit(other)
+            found.append(table)
+
+    for table in tables:
+        visit(table)
+    return found
 
 
-def script(tables: t.Iterable[t.Mapping[str, t.Any]]) -> str:
-    """The SQL that the user can choose from, with a comment for each part. The user must not run all of it.
+def changed_code(then: t.Mapping[str, t.Any], now: t.Mapping[str, t.Any]) -> dict[str, str | None]:
+    """The types and functions that are gone or have changed, with the SQL that they had. See ``object_facts.used``."""
 
-    :param tables: the results of their loads.
-    """
-    begin = "-- Copy only the part that you need. If psql reads the whole text, it stops here.\n\\quit\n"
-    return begin + "".join(map(_choice, tables))
+    def same(old: t.Mapping[str, t.Any], new: t.Mapping[str, t.Any]) -> bool:
+        if not old["labels"] or not new["labels"]:
+            return bool(old["sql"] == new["sql"])
+        # A new value of an enum changes no old one. After a rename, the old name may mean a new value.
+        labels = new["labels"]
+        return all(label in labels.values() and labels.get(oid, label) == label for oid, label in old["labels"].items())
 
-
-def _choice(found: t.Mapping[str, t.Any]) -> str:
-    chosen = {purpose: READ_AS_WRITTEN + sql for purpose, sql in found["merge"].items()}
-    if found["swap"] is not None:
-        chosen["or put the restored table in the place of the current one"] = READ_AS_WRITTEN + found["swap"]
-        if found["not_kept"]:
-            chosen["the restored table does not get these. Add what you need"] = _remarks(found["not_kept"])
-    else:
-        chosen["the tables cannot be swapped, because these objects use the current one"] = _remarks(
-            found["blocks_swap"]
-        )
-    chosen["remove the restored table when you no longer need it"] = f"{READ_AS_WRITTEN}DROP TABLE {found['restored']};"
-    if pages := found.get("large_objects"):
-        chosen["remove the restored pages of its large objects"] = f"{READ_AS_WRITTEN}DROP TABLE {pages};"
-    parts = (f"-- {purpose[0].upper()}{purpose[1:]}\n{sql}\n" for purpose, sql in chosen.items())
-    return f"\n-- {' '.join(found['restored'].splitlines())}\n{''.join(parts)}"
+    return {name: one["sql"] for name, one in then.items() if name not in now or not same(one, now[name])}
 
 
-def _remarks(lines: t.Iterable[str]) -> str:
-    """The lines as comments for psql. A name may contain the end of a line."""
-    return "\n".join(f"--   {CONTROL.sub(' ', one)}" for one in lines)
+def not_loaded(table: Table, time: str, complaint: str, changed: t.Mapping[str, str | None]) -> UnknownError:
+    """The error of a failed load. ``changed``: the result of :func:`changed_code`, which is the likely cause."""
+    message = f"the rows of {table} could not be loaded: {complaint}"
+    if not changed:
+        return UnknownError(message, next_step="remove this cause, and run the same command again", next_variables={})
+    told = "; ".join(f"{name} (then: {sql[:300]})" if sql else name for name, sql in changed.items())
+    return UnknownError(
+        CONTROL.sub(" ", f"{message}. Changed or dropped since {time}: {told}"),
+        next_step="give these objects their old definitions, or read the old rows with the playbook restore_copy",
+        next_playbook="restore_copy",
+        next_variables={"resilience_copy_host": "<standby>", "resilience_restore_time": time},
+    )
+
+
+def same_table(old: Definition, present: Definition) -> bool:
+    return (old["oid"], old["created_by"]) == (present["oid"], present["created_by"])
+
+
+def not_comparable(present: Definition, owner: str) -> str:
+    """Why the present table may not be readable with the rights of ``owner``. Empty if it is."""
+    if present["owner_has_policies"]:
+        return "row-level security hides rows from its owner"
+    return f"it belongs to {present['owner']}, and not to {owner}" if present["owner"] != owner else ""

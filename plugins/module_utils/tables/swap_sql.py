@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import typing as t
+from collections import defaultdict
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.creation_sql import unchecked
@@ -22,7 +23,66 @@ def blocking(old: Definition, present: Definition | None) -> list[str]:
         return []
     then = {(one["text"], one["bound"]) for one in old["partitions"]}
     lost = [one for one in present["partitions"] if not one["plain"] or (one["text"], one["bound"]) not in then]
-    return [*present["dependents"], *(f"partition {one['text']}" for one in lost)]
+    found = [*present["dependents"], *(f"partition {one['text']}" for one in lost)]
+    if present["text"] != old["text"]:
+        found.append(f"its new name {present['text']}. Give it its old name, and restore it again")
+    return ["the chunks and jobs of TimescaleDB"] if present["hypertable"] else found
+
+
+class Shares(t.NamedTuple):
+    """Which role does what. A superuser and another role never share a part, because one could run the other's code.
+
+    ``roles``: the swap needs the rights of all of them. ``before`` and ``after``: SQL of further roles.
+    ``around``: the present or the old table, without what these further roles do.
+    """
+
+    roles: list[str]
+    before: dict[str, list[str]]
+    after: dict[str, list[str]]
+    blocked: list[str]
+    around: Definition
+
+
+def shares(old: Definition, present: Definition | None, owner: str, related: t.Mapping[str, t.Any]) -> Shares:
+    """Share the work between ``owner``, who owns the restored table, and the owners of the ``related`` tables."""
+    around, tables, superusers = present or old, related["tables"], related["superusers"]
+    before: dict[str, list[str]] = defaultdict(list)
+    after: dict[str, list[str]] = defaultdict(list)
+
+    def owner_of(text: str) -> str:
+        return tables[text]["owner"] if text in tables and text != around["text"] else owner
+
+    def apart(role: str) -> bool:
+        return (role in superusers) != (owner in superusers)
+
+    if present is not None and apart(present["owner"]):
+        before[present["owner"]] += _given(present, owner)
+    for text in dict.fromkeys(one["references"] for one in old["constraints"] if one["type"] == "f"):
+        if owner_of(text) != owner and not tables[text]["references"]:
+            before[owner_of(text)].append(f"GRANT REFERENCES ON {text} TO {quoted(owner)};")
+    far = [one for one in around["referenced_by"] if apart(owner_of(one["text"]))]
+    for one in far:
+        after[owner_of(one["text"])].append(_referring(one, replaced=present is not None))
+    near = [one for one in around["referenced_by"] if one not in far]
+    # PostgreSQL reads the rows of the one table with the rights of the other table's owner.
+    tied = [link[end] for link in around["family"] for end in ("parent", "child")]
+    tied += [one["text"] for one in far if one["by"] is not None]
+    blocked = [f"table {text} of role {owner_of(text)}" for text in tied if apart(owner_of(text))]
+    final = owner if apart(around["owner"]) else around["owner"]
+    roles = dict.fromkeys([owner, final, *map(owner_of, [*tied, *(one["text"] for one in near)])])
+    return Shares(list(roles), dict(before), dict(after), blocked, {**around, "owner": final, "referenced_by": near})
+
+
+def _given(table: Definition, owner: str) -> list[str]:
+    return [f"ALTER TABLE {one['text']} OWNER TO {quoted(owner)};" for one in [table, *table["partitions"]]]
+
+
+def _referring(key: t.Mapping[str, t.Any], *, replaced: bool) -> str:
+    """SQL that makes the foreign key of another table refer to the restored table."""
+    name = quoted(key["name"])
+    # Tables that were dropped together return one after the other.
+    changed = f"{key['text']} DROP CONSTRAINT {name}," if replaced else f"IF EXISTS {key['text']}"
+    return f"ALTER TABLE {changed} ADD CONSTRAINT {name} {unchecked(key, key['definition'])};"
 
 
 def swapped(old: Definition, restored: Definition, present: Definition | None, more: t.Sequence[str] = ()) -> str:
@@ -31,7 +91,7 @@ def swapped(old: Definition, restored: Definition, present: Definition | None, m
     :param old: the table as it was at the target.
     :param more: SQL for the same transaction.
     """
-    lines = ["BEGIN;", "SET LOCAL lock_timeout = '5s';", *more, *(_put_aside(present) if present is not None else [])]
+    lines = ["SET LOCAL lock_timeout = '5s';", *more, *(_put_aside(present) if present is not None else [])]
     lines.append(f"ALTER TABLE {restored['text']} RENAME TO {quoted(old['name'])};")
     lines += _partitions_named(old, restored)
     there = _names(restored)
@@ -48,7 +108,7 @@ def swapped(old: Definition, restored: Definition, present: Definition | None, m
         lines += [_renamed(word, old["schema"], beside(name), name) for name in names]
     around = present or old
     if restored["owner"] != around["owner"]:
-        lines += [f"ALTER TABLE {one['text']} OWNER TO {quoted(around['owner'])};" for one in [old, *old["partitions"]]]
+        lines += _given(old, around["owner"])
     lines += [_joined(one) for one in around["family"]]
     lines.append(f"COMMENT ON TABLE {old['text']} IS NULL;")
     lines += [f"{statement};" for statement in _kept(old, restored, present)]
@@ -56,12 +116,8 @@ def swapped(old: Definition, restored: Definition, present: Definition | None, m
     for one in old["sequences"]:
         if beside(one["name"]) in there and one["column"] in before:
             lines += _continued(path(old["schema"], one["name"]), before[one["column"]], replaced=present is not None)
-    for one in around["referenced_by"]:
-        name, definition = quoted(one["name"]), unchecked(one, one["definition"])
-        # Tables that were dropped together return one after the other.
-        changed = f"{one['text']} DROP CONSTRAINT {name}," if present is not None else f"IF EXISTS {one['text']}"
-        lines.append(f"ALTER TABLE {changed} ADD CONSTRAINT {name} {definition};")
-    return "\n".join([*lines, "COMMIT;"])
+    lines += [_referring(one, replaced=present is not None) for one in around["referenced_by"]]
+    return "\n".join(lines)
 
 
 def _partitions_named(old: Definition, restored: Definition) -> t.Iterator[str]:
@@ -118,10 +174,6 @@ def not_kept(old: Definition, restored: Definition, present: Definition | None) 
         if unchecked(one, one["definition"]) != one["definition"]
     ]
     listed += _newer(old, present) if present is not None else []
-    listed += old["dependents"] if present is None else []
-    listed += [
-        f"objects and settings specific to partition {one['text']}" for one in old["partitions"] if not one["plain"]
-    ]
     return list(dict.fromkeys(listed))
 
 

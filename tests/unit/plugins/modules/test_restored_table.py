@@ -33,6 +33,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     extraction,
     facts,
     loading,
+    logins,
     rules,
     swap_sql,
 )
@@ -226,14 +227,14 @@ def test_a_dropped_table_with_an_odd_name_returns(site: Site) -> None:
 
 
 def test_references_are_checked_after_a_long_comparison(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
-    ask = loading._Login.ask
+    ask = logins.Login.ask
 
-    def ask_for_minutes(login: loading._Login, database: str, script: str, **more: t.Any) -> str:
+    def ask_for_minutes(login: logins.Login, database: str, script: str, **more: t.Any) -> str:
         answer = ask(login, database, script, **more)
         site.cluster.sql("ALTER ROLE resilience_restorer VALID UNTIL 'yesterday'")
         return answer
 
-    monkeypatch.setattr(loading._Login, "ask", ask_for_minutes)
+    monkeypatch.setattr(logins.Login, "ask", ask_for_minutes)
     found = site.restore("shop.public.payment")
     assert found["comparison"] is not None
     assert found["broken_references"]["payment_invoice_fkey"]["rows"] == 0
@@ -242,15 +243,15 @@ def test_references_are_checked_after_a_long_comparison(site: Site, monkeypatch:
 def test_a_swap_leaves_out_what_needs_a_new_column(site: Site) -> None:
     found = site.restore("shop.public.payment")
     assert "COMMENT ON COLUMN public.payment.note IS 'a new column';" in found["not_kept"]
-    site.ask(found["swap"].replace("COMMIT;", "ROLLBACK;"))
-    assert rules.report(rules.Table("shop", "public", "payment"), "then", found)[2].endswith("leave them out: note.")
+    site.ask(f"BEGIN; {found['swap']} ROLLBACK;")
+    assert found["changed_columns"] == ["note"]
 
 
 def test_a_partition_returns(site: Site) -> None:
     found = site.restore("shop.public.parted_1")
     assert found["comparison"] == {"rows_now": 2, "rows_then": 2}
     asked = "SELECT count(*) FROM parted WHERE tableoid = 'parted_1'::regclass; ROLLBACK;"
-    assert site.ask(found["swap"].replace("COMMIT;", asked)) == "2"
+    assert site.ask(f"BEGIN; {found['swap']} {asked}") == "2"
 
 
 def test_a_swap_is_refused_for_what_would_stay_with_the_old_table(site: Site) -> None:
@@ -286,7 +287,7 @@ def test_partitioned_tables_return_together_and_rows_of_a_killed_run_are_removed
     site.ask("".join(parted["merge"].values()))
     assert site.ask("SELECT n FROM parted ORDER BY n") == "1\n2"
     assert log["missing_parts"] == {}
-    assert "view public.logged" in log["not_kept"]
+    assert log["lost"][-1]["names"] == ["view public.logged"]
     site.ask(log["swap"])
     assert (
         site.ask("SELECT tableoid::regclass, n, customer FROM log ORDER BY n") == '"log 1"|1|1\nlog_2a|11|2\nlog_2a|12|'
@@ -310,7 +311,8 @@ def test_a_schema_returns_with_the_large_objects_of_its_owner_only(site: Site) -
 
 
 def test_a_merge_changes_no_tables_that_inherit(site: Site) -> None:
-    found = site.restore("shop.public.parent")
+    extracted = site.step("extracted", "shop.public.parent", present=site.step("planned", "shop.public.parent"))
+    found = site.load("shop.public.parent", extracted)["tables"]["shop.public.parent"]
     assert found["comparison"]["only_now"] == 0
     site.ask("\n".join(found["merge"].values()))
     assert site.ask("SELECT n FROM parent ORDER BY n") == "1\n2"
@@ -476,7 +478,7 @@ def test_a_failed_load_does_not_return_the_rows_of_an_unfinished_run(
 ) -> None:
     site.ask("DROP TABLE IF EXISTS payment_restored;")
     site.restore("shop.public.payment")
-    monkeypatch.setattr(loading, "LOAD", loading.LOAD.replace("GET", "false"))
+    monkeypatch.setattr(loading, "LOAD", loading.LOAD.replace("{ ROWS; }", "{ ROWS; false; }"))
     with pytest.raises(UnknownError, match="could not be loaded"):
         site.restore("shop.public.payment")
 
@@ -568,7 +570,7 @@ def test_a_merge_fails_if_a_policy_hides_rows_from_the_owner(site: Site) -> None
 ALTER TABLE {0} ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY"""
     _old, restored, present = changed(site, "tenant", "id serial PRIMARY KEY, note text", since)
     with pytest.raises(AssertionError, match="NO FORCE ROW LEVEL SECURITY"):
-        site.ask(comparison_sql.merged(restored, present)["bring old values back"])
+        site.ask("BEGIN;" + comparison_sql.merged(restored, present)["bring old values back"])
 
 
 def test_no_merge_is_advised_that_gives_all_rows_other_keys(site: Site) -> None:

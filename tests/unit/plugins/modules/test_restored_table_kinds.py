@@ -75,7 +75,7 @@ def test_a_table_returns_exactly(damaged: Damaged, kind: str) -> None:
     site = damaged.site
     for schema in (f"{kind}_{mistake}" for mistake in MISTAKES):
         loaded = site.step("loaded", damaged.names[schema], extracted=damaged.extracted)
-        assert loaded["missing_parts"] == {}
+        assert [one for one in loaded["checks"] if one["verdict"] != "passed"] == []
         for found in loaded["tables"].values():
             assert found["blocks_swap"] == []
             site.ask(found["swap"])

@@ -92,8 +92,17 @@ def test_the_search_begins_at_the_given_time(site: Site) -> None:
         searched(site, "other", "update", since=later)
 
 
+@pytest.mark.reported("restores-13")
 def test_the_user_chooses_between_two_drops_of_one_name(site: Site) -> None:
     with pytest.raises(InputError, match="several transactions") as caught:
         searched(site, "twice", "drop")
     first, second = map(int, re.findall(r"transaction (\d+) dropped", caught.value.possible))
     assert first < second
+    advised = dict(caught.value.next_variables or {})
+    site.moment = advised["resilience_restore_time"]
+    # The search has seen the table, so the advised command is not refused for a table that is newer than its time.
+    site.ask("CREATE TABLE twice (n int)")
+    site.cluster.archive()
+    present = site.step("planned", "shop.public.twice")
+    given = {"present": present, "check_mode": True, "existed": advised.get("resilience_table_existed", False)}
+    assert site.step("extracted", "shop.public.twice", **given)["label"] == site.label

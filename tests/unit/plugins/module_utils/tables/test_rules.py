@@ -97,8 +97,15 @@ def test_names_have_quotes_only_if_necessary() -> None:
     assert [names_sql.quoted(name) for name in ("a_1", "order", "A", 'a"b')] == ["a_1", '"order"', '"A"', '"a""b"']
 
 
-def test_psql_does_not_run_all_sql_for_the_user() -> None:
-    odd = "view v\nALTER ROLE mallory SUPERUSER;"
-    text = rules.script([{"merge": {}, "swap": None, "blocks_swap": [odd], "restored": "a.b"}])
-    assert text.splitlines()[1] == "\\quit"
-    assert "--   view v ALTER ROLE mallory SUPERUSER;" in text.splitlines(), "a name does not end its comment"
+@pytest.mark.parametrize(
+    ("labels", "changed"),
+    [
+        ({"1": "new", "2": "payed", "3": "sent"}, False),
+        ({"7": "new", "8": "payed"}, False),  # dropped, and created again
+        ({"1": "new", "2": "paid"}, True),
+        ({"1": "new", "2": "paid", "3": "payed"}, True),  # the old name means a new value
+    ],
+)
+def test_an_enum_has_changed_if_an_old_name_lost_its_meaning(labels: dict[str, str], changed: bool) -> None:
+    then = {"type state": {"labels": {"1": "new", "2": "payed"}, "sql": "old"}}
+    assert bool(rules.changed_code(then, {"type state": {"labels": labels, "sql": "new"}})) is changed
