@@ -69,6 +69,7 @@ action_groups:
     - runbook_lint_info
     - s3_repository_info
     - s3_repository_restore
+    - serving_info
     - shell_info
     - silence
     - status_info
@@ -163,6 +164,8 @@ plugin_routing:
     s3_repository_info:
       action_plugin: fraiseql.resilience.require
     s3_repository_restore:
+      action_plugin: fraiseql.resilience.require
+    serving_info:
       action_plugin: fraiseql.resilience.require
     silence:
       action_plugin: fraiseql.resilience.require

@@ -26,6 +26,10 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
+    - name: Plan the switchover that restarts the primary
+      ansible.builtin.include_tasks: tasks/switchover_planned.yml
+      when: ansible_check_mode and cluster.primary is not none and hostvars[cluster.primary].postgresql_restart_plan.switches | default(false)
+
     # With approvals, the switchover needs one of its own. Then the last play names its command.
     - name: Decide whether the primary restarts through a switchover
       ansible.builtin.add_host:

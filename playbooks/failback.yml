@@ -76,8 +76,8 @@
         failures_allowed: false
         more_checks: "{{ hostvars.localhost.set_aside_checks }}"
         required_phases: [t9, t10, t11]
-        not_tested:
-          - "The outage and the lost rows of the region's loss: see the evidence of the failover"
+        not_tested: >-
+          {{ ["The outage and the lost rows of the region's loss: see the evidence of the failover"] + plan.not_tested | default([]) }}
 
     - name: Check that clients can write, and sign the evidence
       ansible.builtin.include_tasks: tasks/service_proven.yml

@@ -62,7 +62,7 @@
       when: not earlier.stat.exists | default(false) and cluster.engine == 'manual'
       block:
         - name: Choose the member to promote
-          fraiseql.resilience.candidate_info:
+          fraiseql.resilience.candidate_info: &choice
             operation: failover
             cluster: "{{ cluster | combine({'receivers': []} if repository_away else {}) }}"
             protection: "{{ protection }}"
@@ -71,6 +71,19 @@
             rpo_seconds: "{{ (resilience_objectives | default({})).rpo_seconds | default(300) }}"
             accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
             lost_region: "{{ resilience_lost_region | default(omit, true) }}"
+          register: plan
+
+        # Clients wait, so other members are read only if the first choice lacks something.
+        - name: Check whether the chosen standby could serve as primary
+          ansible.builtin.include_tasks: tasks/serving_read.yml
+          vars:
+            serving_members: "{{ cluster.members | selectattr('name', '==', plan.candidate) + cluster.members }}"
+            serving_one_is_enough: true
+
+        - name: Choose another member if the first one could not serve
+          fraiseql.resilience.candidate_info:
+            <<: *choice
+            serving: "{{ serving.results | default([]) }}"
           register: plan
 
         - name: Check that the WAL of pg_receivewal is within reach

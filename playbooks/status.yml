@@ -35,6 +35,12 @@
   gather_facts: false
   vars: *cluster
   tasks:
+    - name: Check whether each standby could serve as primary
+      ansible.builtin.import_tasks: tasks/serving_read.yml
+      vars:
+        serving_members: >-
+          {{ status_hosts.observers | map('extract', hostvars) | map(attribute='status_read.cluster.members', default=[]) | flatten }}
+
     - name: Judge and show the cluster's status
       ansible.builtin.import_tasks: tasks/status_judged.yml
 

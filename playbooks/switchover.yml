@@ -21,8 +21,6 @@
     gateway: "{{ gateways | first }}"
     token: "{{ hostvars.localhost.resilience_evidence.opened_ns }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"
-    # PgBouncer refuses a client that waited this long, so the hold ends sooner.
-    query_wait_seconds: "{{ hostvars[gateway].gateway_query_wait_seconds | default(30) | int }}"
   tasks:
     - name: Check that all clients use the same gateway
       fraiseql.resilience.require:
@@ -65,26 +63,20 @@
     - name: Switch over unless an earlier run has already switched over
       when: earlier is not changed
       block:
+        # A standby that an earlier run prepared promotes itself only on the word of this program.
         - name: Cancel an earlier switchover that did not finish
-          ansible.builtin.include_tasks: tasks/engine_manual/disarmed.yml
-          when: cluster.engine == 'manual' and not ansible_check_mode
+          fraiseql.resilience.demotion:
+            state: disarmed
+          # Ansible needs the name of a host even if it skips the task.
+          delegate_to: "{{ cluster.primary or inventory_hostname }}"
+          when: cluster.primary is not none and not ansible_check_mode
 
         - name: Choose the member to promote
-          fraiseql.resilience.candidate_info:
-            operation: switchover
-            cluster: "{{ cluster }}"
-            wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
-            region: "{{ resilience_candidate_region | default(omit, true) }}"
-          register: plan
+          ansible.builtin.include_tasks: tasks/switchover_planned.yml
 
         - name: Add the member to promote to the plan in AWX
           ansible.builtin.include_tasks: tasks/awx_candidate.yml
           when: ansible_check_mode and hostvars.localhost.awx_move is defined
-
-        - name: Show the plan of the switchover
-          ansible.builtin.debug:
-            msg: "{{ plan.msg }}"
-          when: ansible_check_mode
 
         - name: End the switchover here in check mode
           ansible.builtin.meta: end_play
@@ -108,18 +100,15 @@
             detail: "clients will be held at {{ gateway }}"
 
         - name: Pause clients at the gateway while the primary moves
-          fraiseql.resilience.gateway_hold:
-            old_primary: "{{ plan.old_primary }}"
-            token: "{{ token }}"
-            deadline: "{{ [query_wait_seconds | int - 5, 5] | max }}"
-          delegate_to: "{{ gateway }}"
-          register: hold
+          ansible.builtin.include_tasks: tasks/switchover_held.yml
 
         - name: Wait until the primary has moved and the old primary streams
           ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/switchover_ended.yml
 
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
+      vars:
+        gone: "{{ plan.absent | default([]) }}"
 
     - name: Check the result of the switchover unless a drill does it
       ansible.builtin.include_tasks: tasks/judged.yml
@@ -127,7 +116,7 @@
       vars:
         outage_expected: false
         failures_allowed: false
-        required_phases: [t9, t10]
+        required_phases: "{{ ['t10'] if plan.absent else ['t9', 't10'] }}"
         not_tested: >-
           {{ gateways | difference([gateway]) | map('regex_replace', '^', 'Clients of gateway ')
              | map('regex_replace', '$', ', which did not wait at the gateway') | list + plan.not_tested | default([]) }}

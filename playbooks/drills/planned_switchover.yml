@@ -19,6 +19,6 @@
         outage_expected: false
         failures_allowed: false
         required_phases: [t9, t10]
-        not_tested:
-          - "Transactions longer than the gateway waits for before it lets the primary stop"
-          - "Applications that bypass the gateway"
+        not_tested: >-
+          {{ ['Transactions longer than the gateway waits for before it lets the primary stop', 'Applications that bypass the gateway']
+             + plan.not_tested | default([]) }}

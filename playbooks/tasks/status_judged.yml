@@ -1,5 +1,5 @@
 ---
-# Imported on one host for each cluster by status and fleet_status. Needs: status_hosts. May have: status_shown.
+# Imported on one host for each cluster by status and fleet_status. Needs: status_hosts. May have: status_shown, serving.
 # Registers: ready.
 - name: status_judged | Judge the cluster's status
   vars:
@@ -19,6 +19,7 @@
     monitored: "{{ hostvars[observer].resilience_monitoring | default(false) }}"
     protection: "{{ hostvars[member].resilience_protection | default(omit) }}"
     cluster: "{{ hostvars[observer].status_read.cluster | default(omit) }}"
+    serving: "{{ serving.results | default(omit) }}"
     window: "{{ (hostvars[repository] | default({})).status_read.window | default(omit) }}"
     forecast: "{{ (hostvars[repository] | default({})).status_read.forecast | default(omit) }}"
     objectives: "{{ hostvars[observer].resilience_objectives | default(resilience_objectives_default) }}"

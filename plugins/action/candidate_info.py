@@ -10,6 +10,7 @@ import typing as t
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import commit_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import candidate_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
@@ -29,6 +30,8 @@ class ActionModule(ActionBase):
                 "cluster": {"type": "dict", "required": True},
                 "wanted": {"type": "str"},
                 "region": {"type": "str"},
+                "serving": {"type": "list", "elements": "dict", "default": []},
+                "accept_lacking": {"type": "str"},
                 "lost": {"type": "str"},
                 "rpo_seconds": {"type": "float"},
                 "accept_loss": {"type": "str"},
@@ -36,12 +39,17 @@ class ActionModule(ActionBase):
                 "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
             }
         )
+        serving = Serving(given["serving"])
         try:
             if given["operation"] == "switchover":
-                plan = candidate_rules.switchover(given["cluster"], given["wanted"], given["region"])
+                plan = candidate_rules.switchover(
+                    given["cluster"], given["wanted"], given["region"], serving, given["accept_lacking"]
+                )
             else:
                 loss = {key: given.get(key) for key in ("rpo_seconds", "accept_loss", "lost_region")}
-                plan = candidate_rules.failover(given["cluster"], given["wanted"], given["lost"], **loss)
+                plan = candidate_rules.failover(
+                    given["cluster"], given["wanted"], given["lost"], serving=serving, **loss
+                )
         except ResilienceError as error:
             return advice.failure(error, task_vars or {})
         result = {"changed": False, "msg": str(plan), **plan.as_dict()}

@@ -38,6 +38,7 @@ class ActionModule(ActionBase):
                 "verification_days": {"type": "float", "default": readiness_rules.VERIFICATION_DAYS},
                 "writes": {"type": "dict"},
                 "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
+                "serving": {"type": "list", "elements": "dict", "default": []},
                 "monitored": {"type": "bool"},
                 "show": {"type": "bool", "default": True},
             }
@@ -55,6 +56,7 @@ class ActionModule(ActionBase):
             given["verification_days"],
             seen(given["writes"], "gateways"),
             given["protection"],
+            given["serving"],
         )
         status = {"cluster": given["name"], **status, "monitored": given["monitored"]}
         status["evidence_problems"] = evidence.problems

@@ -10,10 +10,12 @@ DOCUMENTATION = r"""
 module: candidate_info
 short_description: Choose the member that replaces the primary
 description:
-  - For a switchover, only a standby that streams on the primary's timeline can become primary.
+  - For a switchover, only a standby that streams on the primary's timeline can become primary. Its replay must
+    keep up, and its host must have what the databases use.
   - For a failover, the member with the most WAL on the newest timeline becomes primary. Members in the lost primary's
     region come first. The module refuses a failover while any member accepts writes or refuses the observer's login,
-    and while standbys hear from a primary that was not named as lost.
+    and while standbys hear from a primary that was not named as lost. A member whose host lacks what the
+    databases use comes last.
 version_added: 1.0.0
 author:
   - FraiseQL contributors (@fraiseql)
@@ -29,6 +31,14 @@ options:
     description: The whole result of M(fraiseql.resilience.cluster_info).
     type: dict
     required: true
+  serving:
+    description: The results of a loop over members with M(fraiseql.resilience.serving_info).
+    type: list
+    elements: dict
+    default: []
+  accept_lacking:
+    description: The reason why the new primary may lack a library or a locale, for O(operation=switchover).
+    type: str
   wanted:
     description: The only member that the module may choose.
     type: str
@@ -145,8 +155,18 @@ slots_lost:
   returned: success
   type: str
   sample: pg-a2 lacks the logical slot cdc, whose consumers can miss changes
+notes:
+  description: What else the new primary will not have, such as the rows of unlogged tables.
+  returned: success
+  type: list
+  elements: str
+absent:
+  description: Each member and pg_receivewal that does not follow the primary before a switchover.
+  returned: success
+  type: list
+  elements: str
 not_tested:
-  description: Lines about these slots for the evidence.
+  description: Lines about these slots and notes for the evidence.
   returned: success
   type: list
   elements: str

@@ -101,7 +101,8 @@ members:
     reading_seconds, ssh_answers, version, system_id, timeline, archived_timeline,
     written_lsn, replayed_lsn, replay_paused,
     replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, weakened,
-    logical_slots, lag_bytes, login_refused, hears_primary, unconfirmed.
+    logical_slots, login_refused, hears_primary, unconfirmed,
+    replay_waits_for, lag_bytes (not received), unreplayed_bytes (received, but not replayed).
   returned: success
   type: list
   elements: dict

@@ -12,6 +12,8 @@ short_description: Stop a primary once the gateway holds its clients, and start 
 description:
   - Runs on a member. V(armed) stops the primary when the gateway sends O(token), and not otherwise. The stopped member
     can only start as a standby.
+  - The primary does not stop if O(candidate) does not replay its WAL in time. If the shutdown stalls, the member starts
+    again as the primary. WAL senders that delay the shutdown are ended.
   - V(standby) starts a cleanly stopped member as a standby of the current primary.
 version_added: 1.0.0
 author:
@@ -36,6 +38,9 @@ options:
   token:
     description: The gateway's signal to stop. Required for V(armed) and V(awaited).
     type: str
+  candidate:
+    description: The only member that may take over. Required for V(armed).
+    type: str
   deadline:
     description: Seconds after which an armed primary disarms itself.
     type: float
@@ -54,6 +59,7 @@ EXAMPLES = r"""
 - name: Arm the primary to stop when the gateway holds its clients
   fraiseql.resilience.demotion:
     state: armed
+    candidate: pg-a2
     token: "{{ token }}"
 
 - name: Start the old primary as a standby
@@ -93,7 +99,10 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if check_mode:
         return {"changed": state == "armed", "events": []}
     if state == "armed":
-        said = armed.arm(armed.DEMOTION, given["token"], given["deadline"], member["os_user"], run=run)
+        more, user = [f"--candidate={given['candidate']}"], member["os_user"]
+        said = armed.arm(
+            armed.DEMOTION, given["token"], given["deadline"], user, more, way_back=member["unit"], run=run
+        )
         return {"changed": True, "events": said["events"]}
     ended = armed.await_end(armed.DEMOTION, given["token"], "stopped", given["timeout"])
     return {"changed": False, "events": ended["events"]}
@@ -109,11 +118,12 @@ def main() -> None:
                 "choices": ["armed", "awaited", "disarmed", "standby", "resumed"],
             },
             "token": {"type": "str", "no_log": False},
+            "candidate": {"type": "str"},
             "deadline": {"type": "float", "default": 60},
             "timeout": {"type": "float", "default": 60},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
         },
-        required_if=[("state", "armed", ("token",)), ("state", "awaited", ("token",))],
+        required_if=[("state", "armed", ("candidate", "token")), ("state", "awaited", ("token",))],
         supports_check_mode=True,
     )
     try:

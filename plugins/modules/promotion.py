@@ -12,8 +12,10 @@ short_description: Promote a standby, now or once its primary has shut down
 description:
   - Runs on a standby.
   - O(state=armed) starts a program on the standby. The program promotes the standby as soon as the standby has replayed
-    the primary's shutdown checkpoint. No acknowledged row can be missing, and no Ansible task runs during the outage.
+    the primary's shutdown checkpoint, and the primary's M(fraiseql.resilience.demotion) with the same token agrees. No
+    acknowledged row can be missing, and no Ansible task runs during the outage.
   - O(state=promoted) promotes the standby now. Use it when the primary is lost and fenced.
+  - Both end the sessions of readers that block replay.
 version_added: 1.0.0
 author:
   - FraiseQL contributors (@fraiseql)
@@ -107,6 +109,9 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     member = armed.member(given["descriptor"])
     state = given["state"]
     if state == "promoted":
+        # While a switchover is prepared here, restore_command finds no WAL.
+        if not check_mode and armed.state(armed.PROMOTION).get("state") == "armed":
+            armed.disarm(armed.PROMOTION, run=run)
         pieces = received_wal.unpacked(given["received_wal"])
         received_wal.deliver(member, pieces, check_mode=check_mode)
         return promotion.promote(member, given["require_lsn"], given["timeout"], check_mode=check_mode, run=run)

@@ -38,6 +38,11 @@ options:
       Result of M(fraiseql.resilience.recovery_window_info). If it is missing or failed, the state of the
       repositories is unknown.
     type: dict
+  serving:
+    description: The results of a loop over members with M(fraiseql.resilience.serving_info).
+    type: list
+    elements: dict
+    default: []
   objectives:
     description: Recovery objectives, as in C(resilience_objectives).
     type: dict

@@ -42,6 +42,8 @@ HARMLESS: t.Final = frozenset({
     "resilience_probe_clients", "resilience_probe_database", "resilience_probe_interval_seconds",
     "resilience_secure_logging", "resilience_verify_directory", "resilience_verify_hashed_bytes",
     "resilience_verify_host", "resilience_verify_keep", "resilience_verify_level", "resilience_verify_repo",
+    # How long clients may wait for an open transaction.
+    "resilience_switchover_pause_seconds",
     # One more client that tests a change. It changes nothing.
     "resilience_client_gateways", "resilience_client_login", "resilience_client_timeout",
     # The tasks of fleets, which lie beside those of drills.

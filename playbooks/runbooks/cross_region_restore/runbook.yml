@@ -400,8 +400,9 @@ steps:
         run: |
           # Cancel an earlier try.
           sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo systemd-run --unit=resilience-demotion --collect --uid=postgres \
-            /usr/local/lib/fraiseql-resilience/stop_when_drained.py --token=by-hand --deadline=300
+          sudo systemd-run --unit=resilience-demotion --collect --uid=postgres --property=RuntimeDirectory=resilience-demotion \
+            --property=ExecStopPost="+/bin/sh -c 'test ! -e /run/resilience-demotion/way-back || systemctl restart postgresql@$VERSION-$INSTANCE'" \
+            /usr/local/lib/fraiseql-resilience/stop_when_drained.py --candidate=$HOME_MEMBER --token=by-hand --deadline=300
       - host: $HOME_MEMBER
         run: |
           # Cancel an earlier try. Its report would be taken for a new one.

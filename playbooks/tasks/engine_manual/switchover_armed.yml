@@ -1,11 +1,11 @@
 ---
 # Included on the observer, before clients are held. Needs: plan, token.
 #
-# Prepare the primary first: it writes a checkpoint, which may take longer than the candidate stays armed. The primary would then stop, and
-# no member would take over.
+# Prepare the primary first: it writes a checkpoint, which may take longer than the candidate stays armed.
 - name: engine_manual | switchover_armed | Tell the primary to stop as soon as its clients are paused
   fraiseql.resilience.demotion:
     state: armed
+    candidate: "{{ plan.candidate }}"
     token: "{{ token }}"
   delegate_to: "{{ plan.old_primary }}"
 

@@ -7,14 +7,15 @@
   delegate_to: "{{ plan.candidate }}"
   register: promoted
 
+# Commits wait for this member if no other one confirms them.
+- name: engine_manual | switchover_ended | Start the old primary as a standby
+  fraiseql.resilience.demotion:
+    state: standby
+  delegate_to: "{{ plan.old_primary }}"
+
 - name: engine_manual | switchover_ended | Record when the new primary accepted writes
   ansible.builtin.include_tasks: ../writable_marked.yml
   vars:
     member: "{{ plan.candidate }}"
     monotonic_ns: "{{ (promoted.events | selectattr('name', '==', 'promoted') | first).monotonic_ns }}"
     detail: "{{ plan.candidate }}, clients were held {{ '%.2f' | format(hold.held_seconds) }} s"
-
-- name: engine_manual | switchover_ended | Start the old primary as a standby
-  fraiseql.resilience.demotion:
-    state: standby
-  delegate_to: "{{ plan.old_primary }}"

@@ -70,6 +70,9 @@ SELECT json_build_object(
   'replay_paused', CASE WHEN in_recovery THEN pg_is_wal_replay_paused() ELSE false END,
   'replay_age_seconds', CASE WHEN in_recovery
       THEN extract(epoch FROM clock_timestamp() - pg_last_xact_replay_timestamp()) END,
+  'replay_waits_for', (SELECT CASE WHEN wait_event = 'RecoveryApplyDelay' THEN 'delay'
+      WHEN wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%' THEN 'reader' END
+      FROM pg_stat_activity WHERE backend_type = 'startup'),
   'receiving_from', (SELECT coalesce(sender_host, '') FROM pg_stat_wal_receiver WHERE status = 'streaming'),
   'hears_primary', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND last_msg_receipt_time
       > clock_timestamp() - current_setting('wal_receiver_timeout')::interval / 2 - interval '1 s'),

@@ -52,6 +52,7 @@ def as_result(
                 **member._asdict(),
                 "standing": member.standing.value,
                 "lag_bytes": topology_rules.lag_bytes(member, primary) if primary else None,
+                "unreplayed_bytes": topology_rules.unreplayed_bytes(member._asdict()),
             }
             for member in members
         ],

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import enum
+import math
 import typing as t
 from dataclasses import dataclass
 
@@ -17,12 +18,16 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 ARCHIVE_PUSH = "archive-push"
 #: Hazards that do not end by themselves, so a wait for a healthy cluster cannot succeed.
 LASTING = frozenset({"setting_below_primary", "system_id_mismatch"})
+#: Replay is behind if a reader blocks it and its last commit is older than this, or if this much WAL waits for it.
+BLOCKED_SECONDS, UNREPLAYED_BYTES = 5.0, 256 * 2**20
 #: The playbook that repairs a hazard, by the hazard's code. ``rejoin`` repairs all others.
 REPAIRED_BY = {
     "two_primaries": "runbooks.split_brain.respond",
     "primary_replaced": "runbooks.split_brain.respond",
     "no_primary": "failover",
     "replay_paused": "runbooks.replay_paused.respond",
+    # The hazard says what to do on the standby.
+    "replay_behind": "status",
     "archiver_failing": "runbooks.archiving_fails.respond",
     "archive_command_foreign": "runbooks.archiving_fails.respond",
     "setting_below_primary": "site",
@@ -64,6 +69,8 @@ class Member(t.NamedTuple):
     replayed_lsn: str | None = None
     replay_paused: bool | None = None
     replay_age_seconds: float | None = None
+    #: ``reader`` or ``delay`` (recovery_min_apply_delay), if replay waits for one of them now.
+    replay_waits_for: str | None = None
     #: The address from which a standby streams; None if it does not stream.
     receiving_from: str | None = None
     #: The standby streams, and its primary has sent a message in the last seconds.
@@ -151,6 +158,23 @@ def lag_bytes(standby: Member, primary: Member) -> int | None:
     if standby.written_lsn is None or primary.written_lsn is None:
         return None
     return max(0, lsn_number(primary.written_lsn) - lsn_number(standby.written_lsn))
+
+
+def unreplayed_bytes(standby: t.Mapping[str, t.Any]) -> int | None:
+    """Bytes of WAL that a standby has received and not replayed. ``standby`` has the fields of :class:`Member`."""
+    if standby.get("replayed_lsn") is None or standby["written_lsn"] is None:
+        return None
+    return max(0, lsn_number(standby["written_lsn"]) - lsn_number(standby["replayed_lsn"]))
+
+
+def replay_behind(standby: t.Mapping[str, t.Any]) -> str | None:
+    """Why a promotion would have to wait for replay; None if it would not."""
+    waiting, cause = unreplayed_bytes(standby) or 0, standby.get("replay_waits_for")
+    if cause == "delay":
+        return f"recovery_min_apply_delay delays the replay of {waiting} bytes of WAL"
+    if cause == "reader" and (standby["replay_age_seconds"] or math.inf) > BLOCKED_SECONDS:
+        return f"a reader blocks the replay of {waiting} bytes of WAL (end the oldest transaction in pg_stat_activity)"
+    return f"{waiting} bytes of WAL wait for replay" if waiting > UNREPLAYED_BYTES else None
 
 
 def _of_cluster(members: t.Sequence[Member]) -> t.Iterator[Hazard]:
@@ -258,6 +282,10 @@ def _of_standby(standby: Member, primary: Member) -> t.Iterator[Hazard]:
         )  # fmt: skip
     if standby.replay_paused:
         yield Hazard("replay_paused", Verdict.FAILED, f"replay is paused on {standby.name}", standby.name)
+    elif behind := replay_behind(standby._asdict()):
+        yield Hazard(
+            "replay_behind", Verdict.FAILED, f"{standby.name} cannot take over at once: {behind}", standby.name
+        )
     for name, value in sorted(standby.settings.items()):
         if int(value) < int(primary.settings.get(name, value)):
             yield Hazard(

@@ -21,6 +21,7 @@ from datetime import datetime
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import verified_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import commit_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving, listed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_rules
@@ -52,6 +53,8 @@ SECOND = re.compile(r"repository \d*2:")
 RESTORE_TEST = re.compile(r"repository \d+: a backup was restored")
 #: Names of the checks that fail if the archive has another timeline than the primary's as the newest.
 OTHER_TIMELINE = re.compile(r"repository \d+: no timeline is (foreign|newer)")
+#: End of the name of a member's check by :func:`serving_checks`.
+CAN_SERVE = " can serve as primary"
 
 Facts = t.Mapping[str, t.Any]
 
@@ -95,6 +98,7 @@ def judge(
     verification_days: float = VERIFICATION_DAYS,
     writes: Facts | None = None,
     protection: str = "sync",
+    serving: t.Sequence[Facts] = (),
 ) -> dict[str, t.Any]:
     """Return the complete status.
 
@@ -105,6 +109,7 @@ def judge(
     :param verification_days: maximum age of the last restore test in days.
     :param writes: result of client_write. None: no observer could try a write.
     :param protection: the cluster's resilience_protection.
+    :param serving: results of serving_info.
     """
     clients = client_write_rules.judge(writes, cluster)
     restored, awaited = verification_checks(window, forecast, now, verification_days)
@@ -115,7 +120,7 @@ def judge(
         for name in disasters_of(cluster, window)
     ]
     disasters = [Check(f"recovery_from_{one.scenario}", one.verdict, one.reason) for one in outlooks]
-    proofs = [*awaited, *forecast_checks(forecast), *disasters]
+    proofs = [*serving_checks(cluster, Serving(serving)), *awaited, *forecast_checks(forecast), *disasters]
     unproven = [one for one in proofs if one.verdict is Verdict.UNKNOWN]
     decisive = [*needed, *(one for one in proofs if one not in unproven)]
     return {
@@ -171,7 +176,21 @@ def failover_lines(cluster: Facts | None, protection: str) -> list[dict[str, str
 def member_line(member: Facts) -> dict[str, t.Any]:
     """Return the fields of a member that the status shows."""
     shown = ("name", "region", "standing", "reason", "timeline", "lag_bytes", "replay_age_seconds", "reading_seconds")
-    return {name: member.get(name) for name in shown}
+    return {name: member.get(name) for name in (*shown, "unreplayed_bytes")}
+
+
+def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]:
+    """Report each standby that lacks what its databases use, or that could not be checked."""
+    primary = (cluster or {}).get("primary")
+    for name, reason in serving.failed.items():
+        yield Check(f"{name}{CAN_SERVE}", Verdict.UNKNOWN, f"{name} was not checked: {reason}")
+    for name, found in serving.read.items():
+        if lacks := serving.lacks(name, primary):
+            said = f"{name} lacks {lacks}, so statements would fail after its promotion. Install what it lacks"
+            yield Check(f"{name}{CAN_SERVE}", Verdict.FAILED, said)
+        elif found["unread"]:
+            said = f"resilience_reader cannot read these databases on {name}: {listed(found['unread'])}"
+            yield Check(f"{name}{CAN_SERVE}", Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -275,6 +294,8 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
+    if all(name.endswith(CAN_SERVE) for name in wrong):
+        return "status"
     return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect"
 
 

@@ -10,6 +10,7 @@ node.
 from __future__ import annotations
 
 import json
+import shlex
 import typing as t
 from dataclasses import dataclass
 from pathlib import Path
@@ -28,7 +29,7 @@ MEMBER = "/etc/fraiseql-resilience/member.json"
 #: systemd ends a program this many seconds after the program's own deadline.
 GRACE_SECONDS = 150
 #: Seconds in which a program must report that it is armed, or why it cannot be armed.
-ARM_SECONDS = 20
+ARM_SECONDS = 30
 #: Seconds that ``systemctl stop`` may take beyond the unit's own stop timeout.
 STOP_SECONDS = 30
 #: Seconds between two reads of a state file.
@@ -91,24 +92,35 @@ def is_active(armed: Armed, *, run: Runner) -> bool:
 
 
 def arm(
-    armed: Armed, token: str, deadline: float, user: str, more: t.Sequence[str] = (), *, run: Runner
+    armed: Armed,
+    token: str,
+    deadline: float,
+    user: str,
+    more: t.Sequence[str] = (),
+    *,
+    way_back: str | None = None,
+    run: Runner,
 ) -> dict[str, t.Any]:
     """Start the program and wait until it reports that it is armed.
 
     :param more: more arguments for the program.
+    :param way_back: a unit that systemd restarts if the program ends and leaves the file ``way-back``.
     :raises RefusedError: the program reports that it cannot be armed.
     :raises UnknownError: the program reported nothing. It was stopped again.
     """
     disarm(armed, run=run)
     # An old report, perhaps with the same token, would be taken for the report of this program.
     owned_files.remove(Path(armed.state_file))
+    folder = armed.unit.removesuffix(".service")
+    restart = f"test ! -e /run/{folder}/way-back || systemctl restart {shlex.quote(way_back or '')}"
     argv = [
         "systemd-run", "--quiet", f"--unit={armed.unit}", "--collect", f"--uid={user}",
         f"--property=RuntimeMaxSec={deadline + GRACE_SECONDS}",
         # A program that has begun to act goes on to the end, also after SIGTERM.
         f"--property=TimeoutStopSec={GRACE_SECONDS}",
         # systemd removes this directory with its files when the unit ends, for any reason.
-        f"--property=RuntimeDirectory={armed.unit.removesuffix('.service')}",
+        f"--property=RuntimeDirectory={folder}",
+        *([f'--property=ExecStopPost=+/bin/sh -c "{restart}"'] if way_back else []),
         armed.program, f"--token={token}", f"--deadline={deadline}", *more,
     ]  # fmt: skip
     run(argv, timeout=10)
@@ -123,6 +135,8 @@ def arm(
         disarm(armed, run=run)
         error.next_step = f"read the log on this host: journalctl --unit {armed.unit}"
         raise
+    if answer["state"] == "stayed":
+        raise _given_up(answer)
     if answer["state"] == "failed":
         raise RefusedError(
             f"{armed.unit} could not prepare this member for the switchover: {answer['reason']}",
@@ -148,7 +162,7 @@ def disarm(armed: Armed, *, run: Runner) -> bool:
 def await_end(armed: Armed, token: str, wanted: str, timeout: float) -> dict[str, t.Any]:
     """Wait until the program with this token has ended in the state ``wanted``.
 
-    :raises RefusedError: the program expired or was disarmed. It changed nothing.
+    :raises RefusedError: the program expired, was disarmed, or gave the switchover up.
     :raises UnknownError: the program ended in another state, or did not end within ``timeout`` seconds.
     """
 
@@ -157,6 +171,8 @@ def await_end(armed: Armed, token: str, wanted: str, timeout: float) -> dict[str
         return now if now.get("token") == token and now["state"] != "armed" else None
 
     answer = poll(ended, timeout=timeout, interval=POLL_SECONDS, what=f"{armed.unit} ends")
+    if answer["state"] in ("stayed", "returned"):
+        raise _given_up(answer)
     if answer["state"] in ("expired", "disarmed"):
         raise RefusedError(
             f"{armed.unit} ended without a change on this member ({answer['state']}): {answer['reason']}",
@@ -169,3 +185,15 @@ def await_end(armed: Armed, token: str, wanted: str, timeout: float) -> dict[str
             next_playbook="detect",
         )
     return answer
+
+
+def _given_up(answer: t.Mapping[str, t.Any]) -> RefusedError:
+    """The error for a switchover that could not finish. The old primary is still the primary."""
+    restarted = answer["state"] == "returned"
+    return RefusedError(
+        f"the primary did not change, because {answer['reason']}"
+        + (". The primary had begun to stop, and was started again" if restarted else ""),
+        next_step="find the cause with the playbook status, repair it, then run this command again",
+        next_playbook="status",
+        changed=restarted,
+    )

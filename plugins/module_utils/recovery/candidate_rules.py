@@ -6,9 +6,12 @@
 from __future__ import annotations
 
 import typing as t
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import life_rules, patroni_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import replay_behind
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 
@@ -28,6 +31,8 @@ class Plan:
     ``lost``: the members to fence, each with ``name`` and ``ssh_answers``. This is the old primary, or every member of
         a lost region. Then ``old_primary`` is None, because no other member knows for sure which of them was primary.
     ``slots_lost``: the logical slots that the candidate lacks, in words; empty if it lacks none.
+    ``notes``: what else the new primary will not have, in words.
+    ``absent``: each member and pg_receivewal that does not follow the primary before a switchover.
     """
 
     old_primary: str | None
@@ -42,14 +47,17 @@ class Plan:
     held_by: str | None = None
     lag_bytes: int | None = None
     slots_lost: str = ""
+    notes: list[str] = field(default_factory=list)
+    absent: list[str] = field(default_factory=list)
 
     def as_dict(self) -> dict[str, t.Any]:
         consumers = f"Consumers of logical replication: {self.slots_lost}"
-        return {**self.__dict__, "not_tested": [consumers] if self.slots_lost else []}
+        notes = [f"Announced in the plan: {note}" for note in self.notes]
+        return {**self.__dict__, "not_tested": ([consumers] if self.slots_lost else []) + notes}
 
     def __str__(self) -> str:
         """The plan with its numbers, as a text for people."""
-        return "; ".join(filter(None, [self._move(), self.slots_lost]))
+        return "; ".join(filter(None, [self._move(), self.slots_lost, *self.notes]))
 
     def _move(self) -> str:
         others = "; ".join(f"not {name}: {reason}" for name, reason in sorted(self.rejected.items()))
@@ -66,11 +74,18 @@ class Plan:
         return f"{held}; {self.held_by} has {self.loses_bytes} bytes more{worth}, to be copied from there if possible"
 
 
-def switchover(cluster: t.Mapping[str, t.Any], wanted: str | None = None, region: str | None = None) -> Plan:
-    """Plan a switchover. Only a standby that streams on the primary's timeline can take over.
+def switchover(
+    cluster: t.Mapping[str, t.Any],
+    wanted: str | None = None,
+    region: str | None = None,
+    serving: Serving | None = None,
+    accept_lacking: str | None = None,
+) -> Plan:
+    """Plan a switchover. Only a standby that streams and replays on the primary's timeline, and can serve, takes over.
 
     :param region: the region of the new primary. Default: any, and the present region is preferred.
-    :raises RefusedError: there is not exactly one primary, or no standby can take over.
+    :param accept_lacking: the reason why the new primary may lack what its databases use.
+    :raises RefusedError: there is not exactly one primary, it cannot archive, or no standby can take over.
     :raises InputError: ``wanted`` is not a standby of this cluster.
     """
     members = _members(cluster)
@@ -83,13 +98,69 @@ def switchover(cluster: t.Mapping[str, t.Any], wanted: str | None = None, region
         )
     old = _named(members, cluster["primary"])
     others = [member for member in members if member["name"] != old["name"]]
-    rejected = patroni_rules.ineligible(cluster.get("patroni"), [member["name"] for member in others])
-    rejected |= {member["name"]: reason for member in others if (reason := _not_in_step(member, old))}
+    serving = serving or Serving()
+    _demand_archive(old, serving)
+    apart = {member["name"]: reason for member in others if (reason := _not_in_step(member, old))}
+    rejected = patroni_rules.ineligible(cluster.get("patroni"), [member["name"] for member in others]) | apart
     if region is not None:
         elsewhere = [member for member in others if str(member["region"]) != region]
         rejected |= {member["name"]: f"it is in region {member['region']}" for member in elsewhere}
-    plan = _choose([old], others, rejected, wanted)
-    return replace(plan, lag_bytes=max(0, lsn_number(old["written_lsn"]) - lsn_number(plan.candidate_lsn)))
+    best = _named(others, _choose([old], others, rejected, wanted).candidate)
+    # Only a standby of the same region stands in for an unfit one. A person decides on another region.
+    near = [one for one in others if one["region"] == best["region"] and one["name"] not in rejected]
+    unfit = {one["name"]: why for one in near if (why := _unfit(one, old, serving, accept_lacking))}
+    if best["name"] in unfit and (wanted or len(unfit) == len(near)):
+        reason, step = unfit[best["name"]]
+        raise RefusedError(f"{best['name']} cannot take over: {reason}", next_step=step, next_variables={})
+    plan = _choose([old], others, rejected | {name: why[0] for name, why in unfit.items()}, wanted)
+    absent = {one["name"]: reason for one in others if (reason := replay_behind(one))} | apart
+    senders = [one["name"] for one in old.get("senders", ())]
+    absent |= {name: "it does not receive WAL" for name in cluster.get("receivers", ()) if name not in senders}
+    notes = [f"the switchover does not wait for {name}: {reason}" for name, reason in sorted(absent.items())]
+    return replace(
+        plan,
+        lag_bytes=max(0, lsn_number(old["written_lsn"]) - lsn_number(plan.candidate_lsn)),
+        notes=[*serving.notes(plan.candidate, old["name"]), *_foreign(old), *notes],
+        absent=sorted(absent),
+    )
+
+
+def _demand_archive(primary: Seen, serving: Serving) -> None:
+    """The primary archives its last WAL when it stops, and the archive knows which timeline numbers are in use."""
+    if silent := serving.silent(primary["name"]):
+        raise RefusedError(
+            f"{_repositories(silent)} does not answer {primary['name']}, so a switchover could leave a gap in the"
+            " archive, or use a timeline number twice",
+            next_step=f"bring {_repositories(silent)} back (runbook"
+            f" {'repository_lost' if 1 in silent else 'store_unreachable'}), then run this command again",
+            next_variables={},
+        )
+
+
+def _repositories(numbers: list[int]) -> str:
+    return " and ".join(f"repository {number}" for number in numbers)
+
+
+def _unfit(member: Seen, primary: Seen, serving: Serving, accept_lacking: str | None) -> tuple[str, str] | None:
+    """Why a standby that streams could not serve as primary now, and the next step."""
+    name, again = member["name"], "then run this command again"
+    if behind := replay_behind(member):
+        return behind, f"let {name} replay its WAL, {again}"
+    if name in serving.failed:
+        return f"its host could not be checked: {serving.failed[name]}", f"repair {name}, {again}"
+    if silent := serving.silent(name):
+        return f"it cannot read {_repositories(silent)}", f"repair the connection from {name}, {again}"
+    if (lacks := serving.lacks(name, primary["name"])) and not accept_lacking:
+        accept = "accept failed statements and wrong results with -e resilience_accept_lacking=<reason>"
+        return f"it lacks {lacks}", f"install on {name} what it lacks, {again}; or {accept}"
+    return None
+
+
+def _foreign(primary: Seen) -> list[str]:
+    """Members and pg_receivewal have a physical slot with their name."""
+    ours = {slot["name"] for slot in primary.get("slots", ())}
+    names = sorted({one["name"] for one in primary.get("senders", ()) if slot_name(one["name"]) not in ours})
+    return [f"the replication client '{name}' is disconnected, even if it has not confirmed all WAL" for name in names]
 
 
 def failover(
@@ -99,8 +170,9 @@ def failover(
     rpo_seconds: float | None = None,
     accept_loss: str | None = None,
     lost_region: str | None = None,
+    serving: Serving | None = None,
 ) -> Plan:
-    """Plan a failover. Members in the lost primary's region come first, then the member with the most WAL.
+    """Plan a failover. Members that can serve come first, then those in the lost primary's region, then the most WAL.
 
     A standby on an older timeline is never chosen, however much WAL it has. It lacks everything that was written since.
 
@@ -141,7 +213,7 @@ def failover(
     able = [member for member in others if _cannot_serve(member) is None]
     newest = max((member["timeline"] for member in able), default=0)
     rejected = {member["name"]: reason for member in others if (reason := _cannot_inherit(member, newest))}
-    plan = _with_loss(_choose(gone, others, rejected, wanted), others)
+    plan = _with_loss(_choose(gone, others, rejected, wanted, serving), others)
     if not accept_loss:
         _demand_newest(plan, members)
     if lost_region is not None:
@@ -245,7 +317,14 @@ def _newest(age_seconds: float | None) -> str:
     return f"the new primary's newest transaction, {age_seconds:.0f} s ago,"
 
 
-def _choose(gone: t.Sequence[Seen], others: list[Seen], rejected: dict[str, str], wanted: str | None) -> Plan:
+def _choose(
+    gone: t.Sequence[Seen],
+    others: list[Seen],
+    rejected: dict[str, str],
+    wanted: str | None,
+    serving: Serving | None = None,
+) -> Plan:
+    serving = serving or Serving()
     old, region = gone[0], gone[0]["region"]
     if wanted is not None:
         _named(others, wanted, "{} cannot become the new primary: it is not another member of this cluster")
@@ -264,8 +343,8 @@ def _choose(gone: t.Sequence[Seen], others: list[Seen], rejected: dict[str, str]
             given=reasons or "the cluster has no other member",
             **_remedy(old, others),
         )
-    best = max(fit, key=lambda one: (one["region"] == region, lsn_number(one["written_lsn"]), one["name"]))
-    left = {one["name"]: _why_not_best(one, best) for one in fit if one["name"] != best["name"]}
+    best = max(fit, key=lambda one: _rank(one, region, serving))
+    left = {one["name"]: _why_not_best(one, best, serving) for one in fit if one["name"] != best["name"]}
     return Plan(
         old_primary=old["name"],
         candidate=best["name"],
@@ -277,7 +356,15 @@ def _choose(gone: t.Sequence[Seen], others: list[Seen], rejected: dict[str, str]
         ],
         rejected={**rejected, **left},
         slots_lost=_slots_lost(old, best),
+        notes=serving.notes(best["name"], None),
     )
+
+
+def _rank(member: Seen, region: str, serving: Serving) -> tuple[int, bool, bool, int, str]:
+    """A member that could not be read ranks as one that lacks nothing. A promotion ends readers that block replay."""
+    lacks = len(serving.read.get(member["name"], {}).get("lacks", ()))
+    prompt = member.get("replay_waits_for") == "reader" or replay_behind(member) is None
+    return -lacks, member["region"] == region, prompt, lsn_number(member["written_lsn"]), member["name"]
 
 
 def _slots_lost(old: Seen, new: Seen) -> str:
@@ -401,11 +488,13 @@ def _start(stopped: list[Seen]) -> str:
     )
 
 
-def _why_not_best(one: Seen, best: Seen) -> str:
+def _why_not_best(one: Seen, best: Seen, serving: Serving) -> str:
+    if lacks := serving.lacks(one["name"], best["name"]):
+        return f"it lacks {lacks}"
     behind = lsn_number(best["written_lsn"]) - lsn_number(one["written_lsn"])
     if one["region"] != best["region"]:
         return f"it is in region {one['region']}"
-    return f"it holds {behind} bytes less WAL" if behind > 0 else "it has the same WAL"
+    return f"it holds {behind} bytes less WAL" if behind > 0 else replay_behind(one) or "it has the same WAL"
 
 
 def _members(cluster: t.Mapping[str, t.Any]) -> list[Seen]:

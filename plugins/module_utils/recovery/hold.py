@@ -30,6 +30,8 @@ UNIT = "resilience-hold.service"
 #: The token is part of a NOTIFY and of the unit's command line.
 TOKEN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}")
 
+#: Seconds that open transactions have to end, by default.
+USUAL_PAUSE_SECONDS = 2
 #: Seconds for the checks before a client is held. There are four, each with its own timeout.
 GUARD_SECONDS = 20.0
 #: Seconds after the last deadline of a hold: systemd ends the unit after the first, this module gives up after the
@@ -61,6 +63,12 @@ class Request:
             raise InputError(
                 "the options 'deadline' and 'pause_timeout' must be more than 0 s",
                 given=f"deadline={self.deadline:g} pause_timeout={self.pause_timeout:g}",
+            )
+        if self.pause_timeout > max(self.deadline / 2, USUAL_PAUSE_SECONDS):
+            raise InputError(
+                f"open transactions may take at most half of the {self.deadline:g} s for which clients are held",
+                given=f"pause_timeout={self.pause_timeout:g}",
+                next_step="lower resilience_switchover_pause_seconds, or raise gateway_query_wait_seconds",
             )
         if not os.path.exists(self.descriptor):
             raise InputError(

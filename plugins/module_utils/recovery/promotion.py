@@ -20,12 +20,13 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.blockers import END_BLOCKERS
 
 #: Seconds between two checks of the replay position.
 POLL_SECONDS = 0.05
 #: Timeout in seconds for the first checkpoint of a new primary.
 CHECKPOINT_SECONDS = 600.0
-#: pg_promote() waits this many seconds for the end of the promotion.
+#: Timeout in seconds for the promotion, which first replays all received WAL.
 PROMOTE_SECONDS = 60
 #: Exists on a new primary until its timeline history is archived and a backup is taken. A failover that was killed
 #: before that is continued.
@@ -91,7 +92,7 @@ def create_slots(member: t.Mapping[str, t.Any]) -> str:
 
 def _await_replay(server: LocalServer, lsn: str, timeout: float) -> None:
     def replayed() -> bool | None:
-        return True if server.value(f"SELECT pg_last_wal_replay_lsn() >= '{lsn}'::pg_lsn") == "t" else None
+        return _unblocked(server, f"pg_last_wal_replay_lsn() >= '{lsn}'::pg_lsn")
 
     try:
         poll(replayed, timeout=timeout, interval=POLL_SECONDS, what=f"WAL up to {lsn} is replayed")
@@ -101,6 +102,11 @@ def _await_replay(server: LocalServer, lsn: str, timeout: float) -> None:
         raise
 
 
+def _unblocked(server: LocalServer, condition: str) -> bool | None:
+    """End the readers that block replay. Returns True if the SQL condition holds."""
+    return server.value(f"SELECT {condition} FROM ({END_BLOCKERS}) AS ended WHERE count >= 0") == "t" or None
+
+
 def _leave_mark() -> None:
     """Write :data:`UNPROTECTED`. A full disk must not prevent the promotion."""
     with contextlib.suppress(RefusedError):
@@ -108,17 +114,19 @@ def _leave_mark() -> None:
 
 
 def _ask_to_promote(server: LocalServer, name: str) -> None:
+    def promoted() -> bool | None:
+        return _unblocked(server, "NOT pg_is_in_recovery()")
+
     try:
-        answer = server.value(f"SELECT pg_promote(true, {PROMOTE_SECONDS})", timeout=PROMOTE_SECONDS + 5)
-    except CommandError as error:
-        answer = error.message
-    if answer != "t":
+        if server.value("SELECT pg_promote(true, 1)", timeout=PROMOTE_SECONDS) != "t":
+            poll(promoted, timeout=PROMOTE_SECONDS, interval=POLL_SECONDS, what=f"{name} is the primary")
+    except (CommandError, UnknownError) as error:
         raise UnknownError(
-            f"{name} did not finish its promotion within {PROMOTE_SECONDS} s ({answer})",
+            f"{name} did not finish its promotion within {PROMOTE_SECONDS} s ({error.message})",
             changed=True,
             next_step="check which member is primary: the promotion may still succeed",
             next_playbook="detect",
-        )
+        ) from error
 
 
 def _event(events: list[dict[str, t.Any]], name: str) -> None:

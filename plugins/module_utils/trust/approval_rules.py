@@ -39,7 +39,7 @@ BOUND = frozenset({
     "resilience_repository_hide_newer", "resilience_repository_reader", "resilience_retire_generation",
     "resilience_s3_address", "resilience_scenario", "resilience_site_trial", "resilience_slot", "resilience_stanza",
     "resilience_adopt", "resilience_postgresql_data_directory", "resilience_patroni_config", "resilience_patroni_unit",
-    "resilience_patroni_tls",
+    "resilience_patroni_tls", "resilience_accept_lacking",
 })  # fmt: skip
 BOUND_BEGIN = ("resilience_restore_", "resilience_drill_", "resilience_table")
 #: Variables that name the groups of members, observers, repositories …

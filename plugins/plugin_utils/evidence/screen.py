@@ -100,12 +100,13 @@ def _table(
 
 def _member(one: t.Mapping[str, t.Any]) -> list[str]:
     age = one["replay_age_seconds"]
+    waiting = f", {one['unreplayed_bytes']} B to replay" if one.get("unreplayed_bytes") else ""
     return [
         one["name"],
         one["region"] or "–",
         one["standing"],
         _text(one["timeline"]),
-        "–" if one["lag_bytes"] is None else f"{one['lag_bytes']} B",
+        "–" if one["lag_bytes"] is None else f"{one['lag_bytes']} B{waiting}",
         "–" if age is None else f"{picture.seconds(age)} ago",
     ]
 

@@ -21,7 +21,7 @@ import socket
 import sys
 import time
 import typing as t
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 
@@ -434,7 +434,8 @@ def _not_paused(pooler: PoolerActs, pause_timeout: float) -> Refused:
         blockers = []
     return Refused(
         f"{len(blockers) or 'some'} transaction(s) did not end within {pause_timeout:g} s",
-        "end these transactions or wait for their end, then run this command again; or raise the pause timeout",
+        "end these transactions or wait for their end, then run this command again; or let clients wait longer with"
+        " -e resilience_switchover_pause_seconds=<seconds>",
         blockers,
     )
 
@@ -462,7 +463,7 @@ def _move(
     moving, unmoved = now(), 0
     while now() < end:
         leads_to = cluster.writable()
-        if leads_to != record.old_primary or not _serves_on(cluster):
+        if leads_to != record.old_primary or not _serves_on(cluster, record.old_primary):
             moving, unmoved = now(), 0
         elif (unmoved := unmoved + 1) > UNMOVED_LOOKS and now() - moving > UNMOVED_SECONDS:
             break
@@ -486,11 +487,14 @@ def _move(
         )
 
 
-def _serves_on(cluster: ClusterActs) -> bool:
+def _serves_on(cluster: ClusterActs, name: str) -> bool:
     """Whether the old primary is still primary, and no program on it is about to stop it."""
     try:
         return cluster.listeners() == 0 and cluster.is_primary()
     except LineFailed:
+        # A primary whose switchover stalls starts again, and that ends the first connection.
+        with suppress(LineFailed):
+            cluster.call(name)
         return False
 
 

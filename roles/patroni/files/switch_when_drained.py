@@ -5,7 +5,8 @@
 """Asks Patroni for a switchover as soon as the gateway holds the clients.
 
     armed ──NOTIFY resilience_switchover with the token──> Patroni is asked ──> switched
-      ├── deadline ──> expired                                   └── it refuses ──> failed
+      ├── deadline ──> expired                    │              └── it refuses ──> failed
+      │                                           └── the candidate does not keep up ──> stayed
       └── SIGTERM ──> disarmed
 
 Before the notification, nothing is changed. Without Patroni, stop_when_drained.py is used instead.
@@ -13,12 +14,12 @@ Before the notification, nothing is changed. Without Patroni, stop_when_drained.
 
 from __future__ import annotations
 
-import argparse
 import http.client
 import json
 import ssl
 import sys
 import typing as t
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import gateway_word
@@ -28,14 +29,24 @@ ANSWER_SECONDS = 60
 
 
 def main() -> int:
-    parser = gateway_word.parser("Ask Patroni for a switchover once the gateway holds the clients.")
-    parser.add_argument("--candidate", required=True, help="the member that is to lead")
-    return gateway_word.run(parser.parse_args(), act)
+    given = gateway_word.parser("Ask Patroni for a switchover once the gateway holds the clients.").parse_args()
+    return gateway_word.run(given, Switch())
 
 
-def act(member: dict[str, t.Any], given: argparse.Namespace) -> tuple[str, str]:
-    code, said = ask(member, {"leader": member["name"], "candidate": given.candidate})
-    return ("switched", "") if code == 200 else ("failed", f"Patroni answers {code}: {said}")
+class Switch:
+    """Patroni stops the primary and promotes the candidate."""
+
+    def prepare(self, primary: gateway_word.Primary) -> None:
+        """Do nothing: Patroni already runs on both members."""
+
+    def act(self, primary: gateway_word.Primary) -> tuple[str, str]:
+        with ThreadPoolExecutor(1) as thread:
+            asked = thread.submit(
+                ask, primary.member, {"leader": primary.member["name"], "candidate": primary.candidate}
+            )
+            gateway_word.within(ANSWER_SECONDS, lambda: primary.end_senders() or asked.done())
+        code, said = asked.result()
+        return ("switched", "") if code == 200 else ("failed", f"Patroni answers {code}: {said}")
 
 
 def ask(member: dict[str, t.Any], request: dict[str, str]) -> tuple[int, str]:

@@ -20,6 +20,7 @@ from __future__ import annotations
 import argparse
 import http.client
 import json
+import os
 import sys
 import time
 import typing as t
@@ -41,6 +42,8 @@ ACCEPTED = "/run/resilience-accept-loss"
 #: systemd's states while the host boots.
 BOOTING = ("initializing", "starting")
 RETRY_SECONDS = 1.0
+#: stop_when_drained.py leaves this file. If it is older than this, a failover may have happened since.
+WAY_BACK, WAY_BACK_SECONDS = "/run/resilience-demotion/way-back", 15.0
 
 Member = t.Mapping[str, t.Any]
 
@@ -56,7 +59,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     given = parser.parse_args(argv)
     with open(given.descriptor, encoding="utf-8") as file:
         member = json.load(file)
-    if (Path(member["data_dir"]) / "standby.signal").exists():
+    if (Path(member["data_dir"]) / "standby.signal").exists() or returns():
         return 0
     try:
         refused = refusal(member, given)
@@ -65,6 +68,11 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     if refused:
         say(refused)
     return 1 if refused else 0
+
+
+def returns() -> bool:
+    """Whether a switchover has just stopped this primary, and has not handed over. Clients wait for this start."""
+    return os.path.exists(WAY_BACK) and 0 <= time.time() - os.path.getmtime(WAY_BACK) < WAY_BACK_SECONDS
 
 
 def refusal(member: Member, given: argparse.Namespace) -> str:

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Shared by the programs of a planned switchover: their state file, and their reaction to SIGTERM."""
+"""Shared by the programs of a planned switchover: their state file, their words, and their reaction to SIGTERM."""
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import signal
@@ -13,6 +14,23 @@ import time
 import types
 import typing as t
 from datetime import datetime, timezone
+
+#: In a cluster that began with PostgreSQL 14 or older, every role can create functions in the schema public.
+OPTIONS = "-csearch_path=pg_catalog"
+#: The programs of the primary and of the candidate each have a session on the candidate. A standby takes no NOTIFY, so
+#: each program says a word in its application_name. Applications cannot say one: they lack the role.
+WAITS, READY, GO, OVER = "waits", "ready", "go", "over"
+HEARD = """
+SELECT coalesce((SELECT substr(application_name, length(%(prefix)s) + 1)
+                   FROM pg_stat_activity JOIN pg_roles ON pg_roles.oid = usesysid
+                  WHERE starts_with(application_name, %(prefix)s) AND (rolsuper OR rolreplication)
+                  ORDER BY backend_start DESC LIMIT 1), '')
+"""
+
+
+def prefix(speaker: str, token: str) -> str:
+    """The beginning of a program's application_name. The whole name has at most 63 letters."""
+    return f"resilience-{speaker} {hashlib.sha256(token.encode()).hexdigest()[:12]} "
 
 
 class Told(Exception):

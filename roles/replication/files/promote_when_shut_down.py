@@ -2,15 +2,15 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Promotes this standby as soon as it has replayed its primary's shutdown, and never otherwise.
+"""Promotes this standby once it has replayed its primary's shutdown and the primary's program agrees, never otherwise.
 
-    armed ──the last WAL record is the primary's shutdown checkpoint, and is replayed──> promoted
-      ├── deadline ──> expired
-      └── SIGTERM ──> disarmed
+    armed ──the primary's shutdown checkpoint is the last record, and is replayed──> ready ──go──> promoted
+      ├── deadline ──> expired                                                        └── no word ──> expired
+      └── SIGTERM, or the primary's program has ended ──> disarmed
 
 A primary writes this checkpoint last when it shuts down, so the standby then has every acknowledged transaction. If the
-primary crashes or the connection breaks, another record is last, and nothing happens. The result is in a state file,
-which is replaced atomically.
+primary crashes or the connection breaks, another record is last, and nothing happens. Until stop_when_drained.py says
+``go``, the primary may start again. The result is in a state file, which is replaced atomically.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ import argparse
 import collections
 import contextlib
 import json
+import math
 import os
 import re
 import signal
@@ -29,22 +30,28 @@ import typing as t
 from pathlib import Path
 
 import psycopg2
-from armed_state import State, Told, raise_when_told
+from armed_state import GO, HEARD, OPTIONS, OVER, READY, WAITS, State, Told, prefix, raise_when_told
+from blockers import END_BLOCKERS
 
 STATE = "/var/lib/fraiseql-resilience/promotion.json"
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
 POLL_SECONDS = 0.015
 #: Position and type of a record in pg_waldump's output.
 RECORD = re.compile(r" lsn: ([0-9A-F]+/[0-9A-F]+),.*? desc: (\w+)")
-RESTORE_WAL = "/usr/local/lib/fraiseql-resilience/restore_wal.py"
+RESTORE_WAL = Path(sys.argv[0]).with_name("restore_wal.py")
 #: While this file is in the unit's runtime directory, a standby's restore_command does not ask the archive.
 EXHAUSTED = "archive-exhausted"
 #: Timeout in seconds for the archive's answer. No client waits yet.
-ARCHIVE_SECONDS = 5
+ARCHIVE_SECONDS = 20
+#: Seconds to wait for a word of the primary's program, once the primary has stopped.
+WORD_SECONDS = 30
+#: If the primary runs, and its program has had no session here for this many seconds, that program has given up.
+GONE_SECONDS = 2.0
 #: Timeout in seconds for one call of pg_waldump.
 WALDUMP_SECONDS = 5
 #: When the stream has ended, the WAL of the last seconds is read: the shutdown may be replayed before the stream ends.
 LOOK_BACK_SECONDS = 1.0
+STREAM = "SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'), pg_last_wal_replay_lsn()"
 
 
 def main() -> int:
@@ -59,7 +66,7 @@ def main() -> int:
     raise_when_told()
     state = State(given.state_file, given.token)
     try:
-        return Promotion(member, state).run(given.deadline)
+        return Promotion(member, state, given.token).run(given.deadline)
     except Told:
         # SIGTERM may come during the checkpoint after the promotion, or just before or after it.
         promoted = state.content.get("state") == "promoted"
@@ -71,11 +78,12 @@ def main() -> int:
 class Promotion:
     """The standby, over its own socket."""
 
-    def __init__(self, member: dict[str, t.Any], state: State) -> None:
+    def __init__(self, member: dict[str, t.Any], state: State, token: str) -> None:
         self.member = member
+        self.token = token
         self.state = state
         self.connection = psycopg2.connect(
-            host=member["socket_dir"], port=member["port"], dbname="postgres", application_name="resilience-promotion"
+            host=member["socket_dir"], port=member["port"], dbname="postgres", options=OPTIONS
         )
         self.connection.autocommit = True
         self.cursor = self.connection.cursor()
@@ -85,6 +93,14 @@ class Promotion:
         row = self.cursor.fetchone()
         assert row is not None
         return tuple(row)
+
+    def say(self, word: str) -> None:
+        self.cursor.execute("SET application_name TO %s", [prefix("promotion", self.token) + word])
+
+    def heard(self) -> str:
+        """The word of the primary's program; empty if it has no session here."""
+        self.cursor.execute(HEARD, {"prefix": prefix("demotion", self.token)})
+        return str(self.cursor.fetchone()[0])
 
     def run(self, deadline: float) -> int:
         end = time.monotonic() + deadline
@@ -96,22 +112,43 @@ class Promotion:
             what = "is not a standby" if not in_recovery else "does not stream from the primary"
             return self.state.end("failed", f"{self.member['name']} {what}", 1)
         self.create_slots()
-        self.ask_archive(timeline)
+        if not self.ask_archive(timeline):
+            return self.state.end("failed", f"the archive did not say whether timeline {timeline + 1} exists", 1)
+        self.say(WAITS)
         self.state.event("armed")
         self.state.write("armed")
+        return self.await_shutdown(timeline, end)
+
+    def await_shutdown(self, timeline: int, end: float) -> int:
         seen: collections.deque[tuple[float, str]] = collections.deque()
+        last_heard = math.inf
         while time.monotonic() < end:
-            streaming, replayed = self.ask(
-                "SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'), pg_last_wal_replay_lsn()"
-            )
+            self.ask(END_BLOCKERS)
+            streaming, replayed = self.ask(STREAM)
             if streaming:
                 seen.append((time.monotonic(), replayed))
                 while len(seen) > 1 and seen[1][0] < time.monotonic() - LOOK_BACK_SECONDS:
                     seen.popleft()
+                if self.heard():
+                    last_heard = time.monotonic()
+                elif time.monotonic() - last_heard > GONE_SECONDS:
+                    return self.state.end("disarmed", "the primary gave the switchover up", 0)
             elif seen and self.shutdown_replayed(seen[0][1], timeline):
-                return self.promote()
+                return self.await_go(timeline)
             time.sleep(POLL_SECONDS)
         return self.state.end("expired", "the primary did not shut down in time", 1)
+
+    def await_go(self, timeline: int) -> int:
+        # From here on SIGTERM is ignored: the primary relies on the word ready.
+        signal.signal(signal.SIGTERM, signal.SIG_IGN)
+        self.state.event("shutdown_replayed")
+        self.say(READY)
+        end = time.monotonic() + WORD_SECONDS
+        while not self.heard().startswith((GO, OVER)):
+            if time.monotonic() > end or self.ask(STREAM)[0]:
+                return self.state.end("expired", "the primary did not hand over to this member", 1)
+            time.sleep(POLL_SECONDS / 3)
+        return self.promote(timeline)
 
     def shutdown_replayed(self, since: str, timeline: int) -> bool:
         """Whether the primary's shutdown checkpoint is the last record here, and has been replayed."""
@@ -151,26 +188,26 @@ class Promotion:
                 " WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = %s)",
                 [slot, slot],
             )
+        # This one ends with the session. It keeps the segments that the old primary may fail to archive.
+        self.ask("SELECT pg_create_physical_replication_slot('resilience_switchover', true, true)")
 
-    def ask_archive(self, timeline: int) -> None:
+    def ask_archive(self, timeline: int) -> bool:
         """Ask the archive for the next timeline's history now, so that the promotion does not have to.
 
-        PostgreSQL takes the first timeline number that the archive does not have. If the archive has this one or does
-        not answer, PostgreSQL asks by itself, and clients wait a little longer.
+        PostgreSQL takes the first timeline number that the archive does not have. If the archive has this one,
+        PostgreSQL asks by itself, and clients wait a little longer. Returns whether the archive answered.
         """
         folder = Path(os.environ["RUNTIME_DIRECTORY"])
-        argv = [RESTORE_WAL, f"{timeline + 1:08X}.history", str(folder / "history")]
+        argv = [str(RESTORE_WAL), f"{timeline + 1:08X}.history", str(folder / "history")]
         try:
             answer = subprocess.run(argv, capture_output=True, timeout=ARCHIVE_SECONDS, check=False).returncode
         except (OSError, subprocess.TimeoutExpired):
-            return
+            return False
         if answer == 1:
             (folder / EXHAUSTED).touch()
+        return answer in (0, 1)
 
-    def promote(self) -> int:
-        # From here on SIGTERM is ignored: this server becomes a primary, and must not be reported as disarmed.
-        signal.signal(signal.SIGTERM, signal.SIG_IGN)
-        self.state.event("shutdown_replayed")
+    def promote(self, old_timeline: int) -> int:
         self.cursor.execute("SELECT pg_promote(true, 30)")
         in_recovery, lsn = self.ask(
             "SELECT pg_is_in_recovery(), CASE WHEN pg_is_in_recovery() THEN NULL ELSE pg_current_wal_lsn() END"
@@ -179,11 +216,23 @@ class Promotion:
             return self.state.end("failed", "pg_promote() ended, but the server is still in recovery", 1)
         (timeline,) = self.ask("SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int")
         ended = self.state.end("promoted", "", 0, timeline=timeline, promote_lsn=lsn)
-        raise_when_told()
-        # Until the first checkpoint, the control file has the old timeline. No backup and no rewind can start before.
         with contextlib.suppress(Told, psycopg2.Error):
+            self.archive_the_rest(old_timeline)
+            raise_when_told()
+            # Until the first checkpoint, the control file has the old timeline. No backup or rewind can start before.
             self.cursor.execute("CHECKPOINT")
         return ended
+
+    def archive_the_rest(self, timeline: int) -> None:
+        """Archive the segments that the old primary could not archive. Otherwise the archive would have a gap."""
+        end = time.monotonic() + WORD_SECONDS
+        while not (word := self.heard()).startswith(OVER) and time.monotonic() < end:
+            time.sleep(POLL_SECONDS)
+        first = word.partition(" ")[2]
+        for done in Path(self.member["data_dir"]).glob(f"pg_wal/archive_status/{timeline:08X}{'[0-9A-F]' * 16}.done"):
+            if first and done.stem >= first:
+                done.rename(done.with_suffix(".ready"))
+        self.say(OVER)
 
 
 def shutdown_begin(dump: str) -> str | None:

@@ -31,6 +31,7 @@
     files:
       - {dest: "{{ __replication_config }}/conf.d/replication.conf", template: replication.conf.j2, owner: postgres, group: postgres}
       - {dest: /usr/local/lib/fraiseql-resilience/armed_state.py, copy: armed_state.py, mode: "0755"}
+      - {dest: /usr/local/lib/fraiseql-resilience/blockers.py, copy: ../../../plugins/module_utils/recovery/blockers.py}
       - {dest: /usr/local/lib/fraiseql-resilience/gateway_word.py, copy: gateway_word.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/promote_when_shut_down.py, copy: promote_when_shut_down.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/stop_when_drained.py, copy: stop_when_drained.py, mode: "0755"}

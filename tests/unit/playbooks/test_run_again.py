@@ -90,51 +90,21 @@ def member(name: str, standing: str, **more: t.Any) -> dict[str, t.Any]:
 
 
 def test_earlier_preparations_are_cancelled_before_a_candidate_is_chosen() -> None:
-    """Otherwise, the candidates of both runs would promote themselves."""
+    """Otherwise, the earlier run could still move the primary."""
     order = names("switchover")
     assert order.index("Read the cluster's state from the observer") < order.index(
         "Cancel an earlier switchover that did not finish"
     )
     assert order.index("Cancel an earlier switchover that did not finish") < order.index("Choose the member to promote")
-    task = named("switchover", "Cancel an earlier switchover that did not finish")
-    assert task["ansible.builtin.include_tasks"] == "tasks/engine_manual/disarmed.yml"
-    assert task["when"] == "cluster.engine == 'manual' and not ansible_check_mode"
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks" / "engine_manual" / "disarmed.yml").read_text())
-    assert tasks[0][f"{OURS}.demotion"] == tasks[1][f"{OURS}.promotion"] == {"state": "disarmed"}
-
-
-def disarmed(folder: Path, members: list[dict[str, t.Any]]) -> tuple[int, str, list[str]]:
-    """Return the result, and the hosts on which a preparation was cancelled, in order."""
-    note = {"ansible.builtin.shell": f"echo {{{{ item | default('primary') }}}} >> {folder}/disarmed"}
-    tasks = tasks_of("engine_manual/disarmed.yml", promotion=note, demotion=note)
-    code, said, _kept = run(folder, tasks, {"cluster": {"primary": "pg-a1", "members": members}})
-    return code, said, (folder / "disarmed").read_text().split()
+    assert named("switchover", "Cancel an earlier switchover that did not finish")[f"{OURS}.demotion"] == {
+        "state": "disarmed"
+    }
 
 
 def test_the_checkpoint_of_a_slow_primary_does_not_use_up_the_candidates_time() -> None:
     """Else the candidate could expire before the primary stops, and no member would take over."""
     tasks = yaml.safe_load((PLAYBOOKS / "tasks/engine_manual/switchover_armed.yml").read_text())
     assert [f"{OURS}.demotion" in task for task in tasks] == [True, False]
-
-
-def test_the_primary_is_disarmed_before_the_standbys(tmp_path: Path) -> None:
-    primary = member("pg-a1", "primary", senders=[{"name": "pg-b1"}, {"name": "repo-a-receiver"}])
-    code, said, done = disarmed(tmp_path, [primary, member("pg-a2", "standby"), member("pg-b1", "unseen")])
-    assert code == 0, said
-    assert done == ["primary", "pg-a2", "pg-b1"]
-
-
-def test_a_switchover_is_refused_if_a_standby_cannot_be_disarmed(tmp_path: Path) -> None:
-    members = [member("pg-a1", "primary"), member("pg-away", "standby"), member("pg-a2", "standby")]
-    code, said, done = disarmed(tmp_path, members)
-    assert code != 0
-    assert "pg-away did not answer, and could become a second primary" in said, said
-    assert done == ["primary", "pg-a2"]
-
-
-def test_a_stopped_standby_does_not_prevent_a_switchover(tmp_path: Path) -> None:
-    code, said, done = disarmed(tmp_path, [member("pg-a1", "primary"), member("pg-away", "unseen", ssh_answers=False)])
-    assert (code, done) == (0, ["primary"]), said
 
 
 # A move that goes on by itself ---------------------------------------------------------------------------------------

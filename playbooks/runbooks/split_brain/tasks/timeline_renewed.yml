@@ -80,21 +80,13 @@
         changed: true
 
     - name: timeline_renewed | Choose the member to promote
-      fraiseql.resilience.candidate_info:
-        operation: switchover
-        cluster: "{{ cluster }}"
-        wanted: "{{ resilience_candidate | default(omit, true) }}"
-      register: plan
+      ansible.builtin.include_tasks: ../../../tasks/switchover_planned.yml
 
     - name: timeline_renewed | Prepare the primary and the chosen standby for the switchover
       ansible.builtin.include_tasks: ../../../tasks/engine_{{ cluster.engine }}/switchover_armed.yml
 
     - name: timeline_renewed | Pause clients at the gateway while the primary moves
-      fraiseql.resilience.gateway_hold:
-        old_primary: "{{ plan.old_primary }}"
-        token: "{{ token }}"
-      delegate_to: "{{ gateway }}"
-      register: hold
+      ansible.builtin.include_tasks: ../../../tasks/switchover_held.yml
 
     # Do this before the old primary starts. Then it finds the new timeline at once.
     - name: timeline_renewed | Wait until every repository has the new timeline

@@ -37,6 +37,7 @@ def decide(monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, 
     cluster |= {"patroni": None, "receivers": [], "unconfirmed": None}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
     given["protection"] = "sync"
+    given |= {"serving": [], "accept_lacking": None}
     monkeypatch.setattr(ActionModule, "validate_argument_spec", lambda _self, _spec: (None, given))
     task = types.SimpleNamespace(async_val=0, check_mode=False)
     nothing: t.Any = None

@@ -21,20 +21,20 @@ UNIT = armed.DEMOTION
 @pytest.fixture
 def given(tmp_path: Path) -> dict[str, t.Any]:
     descriptor = tmp_path / "member.json"
-    descriptor.write_text(json.dumps({"name": "pg-a1", "os_user": "postgres"}))
-    return {"token": "T", "deadline": 60.0, "timeout": 5.0, "require_lsn": None, "descriptor": str(descriptor)}
+    descriptor.write_text(json.dumps({"name": "pg-a1", "os_user": "postgres", "unit": "pg.service"}))
+    return {"token": "T", "deadline": 60.0, "timeout": 5.0, "candidate": "pg-a2", "descriptor": str(descriptor)}
 
 
 def test_preparing_a_stop_is_a_change_with_its_events(given: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch) -> None:
     asked = []
 
-    def arm(unit: armed.Armed, *rest: t.Any, run: t.Any) -> dict[str, t.Any]:
-        asked.append((unit, *rest))
+    def arm(unit: armed.Armed, *rest: t.Any, way_back: str, run: t.Any) -> dict[str, t.Any]:
+        asked.append((unit, *rest, way_back))
         return {"events": [{"name": "armed"}]}
 
     monkeypatch.setattr(armed, "arm", arm)
     assert demotion.act({**given, "state": "armed"}, False) == {"changed": True, "events": [{"name": "armed"}]}
-    assert asked == [(UNIT, "T", 60.0, "postgres")]
+    assert asked == [(UNIT, "T", 60.0, "postgres", ["--candidate=pg-a2"], "pg.service")]
 
 
 def test_waiting_changes_nothing_and_returns_the_result(

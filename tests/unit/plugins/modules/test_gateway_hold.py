@@ -97,6 +97,7 @@ def host(arguments: dict[str, t.Any]) -> Host:
         ({"token": "--resume"}, "token"),
         ({"token": "x" * 65}, "token"),
         ({"deadline": 0.0}, "must be more than 0 s"),
+        ({"pause_timeout": 600.0}, "at most half"),
         ({"pause_timeout": -1.0}, "must be more than 0 s"),
         ({"descriptor": "/nowhere/gateway.json"}, "this host is not a gateway"),
     ],

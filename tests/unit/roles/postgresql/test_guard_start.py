@@ -11,6 +11,7 @@ from __future__ import annotations
 import http.server
 import importlib.util
 import json
+import os
 import socket
 import threading
 import time
@@ -126,6 +127,14 @@ def test_a_busy_primary_is_found(
 def test_the_only_primary_starts_again(guard: Guard, agent: t.Callable[[int], Agent]) -> None:
     guard.rounds = [(9, 8, 9, 0)]
     assert guard.start(agent(503).port) == (0, "")
+
+
+@pytest.mark.parametrize(("age", "code"), [(3, 0), (60, 1)])
+def test_only_a_primary_that_a_switchover_has_just_stopped_starts_unasked(guard: Guard, age: int, code: int) -> None:
+    guard.rounds, guard.module.WAY_BACK = [(9, 9, 10, 10)], guard.folder / "way-back"
+    guard.module.WAY_BACK.touch()
+    os.utime(guard.module.WAY_BACK, (time.time() - age,) * 2)
+    assert guard.start()[0] == code
 
 
 def test_a_standby_always_starts(guard: Guard, agent: t.Callable[[int], Agent]) -> None:

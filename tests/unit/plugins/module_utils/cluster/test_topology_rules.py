@@ -62,6 +62,7 @@ FAULTS: dict[str, tuple[Member, Member]] = {
     "standby_not_streaming": (PRIMARY, STANDBY._replace(receiving_from=None)),
     "timeline_mismatch": (PRIMARY, STANDBY._replace(timeline=2)),
     "primary_replaced": (PRIMARY._replace(senders=[]), STANDBY._replace(timeline=4, receiving_from=None)),
+    "replay_behind": (PRIMARY, STANDBY._replace(replay_waits_for="reader", replay_age_seconds=6.0)),
     "replay_paused": (PRIMARY, STANDBY._replace(replay_paused=True)),
     "setting_below_primary": (PRIMARY, STANDBY._replace(settings={**SETTINGS, "max_connections": "100"})),
     "duplicate_name": (PRIMARY._replace(senders=[*PRIMARY.senders, sender("pg-a2")]), STANDBY),

@@ -269,3 +269,11 @@ def test_forecasts_are_shown_beside_measured_times() -> None:
     assert status["forecast_errors"] == {"n": 4, "median_percent": 7.5, "max_percent": 19.0, "within_interval": 4}
     unmeasured = {**FORECAST, "verified": [{**RESTORED, "replay_seconds": None, "total_seconds": None}]}
     assert [one["measured_seconds"] for one in judged(forecast=unmeasured)["forecasts"]] == [None] * 3
+
+
+def test_a_standby_that_lacks_a_library_prevents_a_yes() -> None:
+    lacks = {"pg-a1": ["the library old"], "pg-a2": ["the library old", "the library hstore"]}
+    read = [{"item": name, "lacks": found, "unread": []} for name, found in lacks.items()]
+    status = judged(serving=[*read, {"item": "pg-b1", "msg": "no route"}])
+    assert (status["verdict"], status["unproven"]) == ("failed", ["pg-b1 can serve as primary"])
+    assert wrong(status)["pg-a2 can serve as primary"][1].startswith("pg-a2 lacks the library hstore, so")

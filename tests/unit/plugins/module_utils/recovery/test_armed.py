@@ -68,6 +68,21 @@ def test_a_prepared_program_has_a_deadline_of_systemd_too(unit: armed.Armed) -> 
     assert host.ran[-1][-3:] == ["/usr/local/lib/program.py", "--token=T", "--deadline=60"]
 
 
+def test_systemd_starts_a_primary_again_whose_program_left_the_way_back(unit: armed.Armed) -> None:
+    host = systemd(unit, word("armed"))
+    armed.arm(unit, "T", 60, "postgres", way_back="pg@17.service", run=host)
+    restart = "test ! -e /run/resilience-test/way-back || systemctl restart pg@17.service"
+    assert f'--property=ExecStopPost=+/bin/sh -c "{restart}"' in host.ran[-1]
+
+
+@pytest.mark.parametrize(("state", "changed"), [("stayed", False), ("returned", True)])
+def test_a_primary_that_gave_up_says_why(unit: armed.Armed, state: str, changed: bool) -> None:
+    Path(unit.state_file).write_text(json.dumps(word(state, reason="pg-a2 stands still")))
+    with pytest.raises(RefusedError, match="the primary did not change, because pg-a2 stands still") as error:
+        armed.await_end(unit, "T", "stopped", 1)
+    assert error.value.changed is changed
+
+
 def test_a_program_gets_its_options(unit: armed.Armed) -> None:
     host = systemd(unit, word("armed"))
     armed.arm(unit, "T", 60, "postgres", ["--candidate=pg-a2"], run=host)

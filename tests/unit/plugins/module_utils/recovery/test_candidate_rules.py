@@ -10,6 +10,7 @@ import typing as t
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import candidate_rules
@@ -492,3 +493,73 @@ def test_the_primary_that_sends_may_be_another_member_than_the_named_one() -> No
 
 def test_a_primary_that_cannot_commit_is_replaced_although_it_sends() -> None:
     assert candidate_rules.failover(cluster(member("pg-a1", "stalled"), HEARING)).candidate == "pg-a2"
+
+
+# A standby that streams is not yet one that can serve -----------------------------------------------------------------
+
+HSTORE = "the library $libdir/hstore"
+BLOCKED = {"replayed_lsn": "0/4FFFF00", "replay_waits_for": "reader", "replay_age_seconds": 10}
+
+
+def serving(**found: Seen) -> Serving:
+    """The results of serving_info for all members. A member's own keys are given by the end of its name."""
+    usual = {"lacks": [], "unlogged": [], "unread": []}
+    return Serving({"item": f"pg-{name}", **usual, **found.get(name, {})} for name in ("a1", "a2", "a3", "b1"))
+
+
+@pytest.mark.parametrize(
+    ("standby", "found", "said"),
+    [
+        (BLOCKED, serving(), "a reader blocks the replay of 256 bytes"),
+        ({**BLOCKED, "replay_waits_for": "delay"}, serving(), "recovery_min_apply_delay"),
+        ({"written_lsn": "0/15000000", "replayed_lsn": "0/4000000"}, serving(), "285212672 bytes of WAL wait"),
+        ({}, serving(a2={"lacks": [HSTORE]}), f"it lacks {HSTORE}. Next: install on pg-a2"),
+        ({}, serving(a2={"silent_repositories": [2]}), "it cannot read repository 2"),
+        ({}, Serving([{"item": "pg-a2", "msg": "no route"}]), "could not be checked: no route"),
+    ],
+)
+def test_only_a_standby_of_the_same_region_stands_in_for_an_unfit_one(standby: Seen, found: Serving, said: str) -> None:
+    unfit = {**A2, **standby}
+    with pytest.raises(RefusedError, match="pg-a2 cannot take over") as error:
+        candidate_rules.switchover(cluster(A1, unfit, B1), serving=found)
+    assert said in error.value.as_result()["msg"]
+    three = cluster(A1, unfit, member("pg-a3", written_lsn="0/4000000"), B1)
+    assert candidate_rules.switchover(three, serving=found).candidate == "pg-a3"
+    with pytest.raises(RefusedError):
+        candidate_rules.switchover(three, "pg-a2", serving=found)
+
+
+def test_a_short_conflict_and_a_library_that_no_member_has_prevent_nothing() -> None:
+    found = serving(a1={"lacks": [HSTORE]}, a2={"lacks": [HSTORE]})
+    plan = candidate_rules.switchover(cluster(A1, {**A2, **BLOCKED, "replay_age_seconds": 1}, B1), serving=found)
+    assert (plan.candidate, plan.notes) == ("pg-a2", [])
+
+
+def test_a_silent_repository_is_named() -> None:
+    with pytest.raises(RefusedError, match="repository 2 does not answer pg-a1"):
+        candidate_rules.switchover(cluster(A1, A2), serving=serving(a1={"silent_repositories": [2]}))
+
+
+def test_plan_and_evidence_of_a_switchover_name_what_is_given_up() -> None:
+    primary = {**A1, "senders": [{"name": "pg-a2"}, {"name": "cdc"}], "slots": [{"name": "pg_a2"}]}
+    found = serving(a1={"unlogged": ["shop.carts"]}, a2={"lacks": [HSTORE], "unlogged": ["bare"], "unread": ["hr"]})
+    seen = {**cluster(primary, A2, unseen("pg-b1")), "receivers": ["repo-a-receiver"]}
+    plan = candidate_rules.switchover(seen, serving=found, accept_lacking="unused")
+    assert plan.absent == ["pg-b1", "repo-a-receiver"]
+    for text in (str(plan), " ".join(plan.as_dict()["not_tested"])):
+        assert all(word in text for word in (HSTORE, "rows: shop.carts", "checked: hr", "'cdc'", "wait for pg-b1"))
+        assert "bare" not in text and "'pg-a2'" not in text
+
+
+def test_a_failover_prefers_a_member_that_can_serve_but_takes_the_last_one() -> None:
+    found = serving(a2={"lacks": [HSTORE]}, b1={"unlogged": ["shop.carts"]})
+    plan = candidate_rules.failover(cluster(LOST, A2, B1), serving=found)
+    assert (plan.candidate, plan.rejected) == ("pg-b1", {"pg-a2": f"it lacks {HSTORE}"})
+    assert plan.notes == ["these unlogged tables lose all their rows: shop.carts"]
+    assert candidate_rules.failover(cluster(LOST, A2), serving=found).notes == [f"pg-a2 lacks {HSTORE}"]
+
+
+@pytest.mark.parametrize(("cause", "chosen"), [("delay", "pg-a2"), ("reader", "pg-a3")])
+def test_a_failover_avoids_slow_replay_that_it_cannot_cure(cause: str, chosen: str) -> None:
+    slow = member("pg-a3", **{**BLOCKED, "replay_waits_for": cause})
+    assert candidate_rules.failover(cluster(LOST, A2, slow)).candidate == chosen

@@ -50,6 +50,8 @@ class Server:
                 raise self.promotes
             self.standby = self.promotes != "t"
             return self.promotes
+        if "NOT pg_is_in_recovery" in statement:
+            return "f" if self.standby else "t"
         if "pg_is_in_recovery" in statement:
             return "t" if self.standby else "f"
         if ">=" in statement:
@@ -103,7 +105,8 @@ def test_a_standby_without_the_required_wal_is_not_promoted() -> None:
 
 
 @pytest.mark.parametrize("answer", ["f", CommandTimedOut("psql was killed")])
-def test_a_promotion_that_does_not_end_is_unknown(answer: str | Exception) -> None:
+def test_a_promotion_that_does_not_end_is_unknown(answer: str | Exception, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(promotion, "PROMOTE_SECONDS", 0.1)
     with pytest.raises(UnknownError) as error:
         promote(MEMBER, None, 1, check_mode=False, run=Server(promotes=answer))
     assert error.value.changed

@@ -1,0 +1,103 @@
+#!/usr/bin/python
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Module serving_info; module_utils/recovery/serving_facts.py does the work."""
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: serving_info
+short_description: Read what a member would lack as primary
+version_added: 1.0.0
+author:
+  - FraiseQL contributors (@fraiseql)
+description:
+  - Runs on a member. WAL does not carry libraries of extensions, locales, files of text search dictionaries, or rows of
+    unlogged tables.
+  - Reads the catalogs of each database with the role that can only read. It loads no library.
+extends_documentation_fragment:
+  - fraiseql.resilience.attributes.info_module
+options:
+  repositories:
+    description: Whether to check, too, that each repository answers this member.
+    type: bool
+    default: false
+  config:
+    description: The configuration file of pgBackRest.
+    type: path
+    default: /etc/pgbackrest.conf
+  descriptor:
+    description: File that describes this member. Role P(fraiseql.resilience.postgresql#role) writes it.
+    type: path
+    default: /etc/fraiseql-resilience/member.json
+"""
+
+EXAMPLES = r"""
+- name: Read what each member would lack as primary
+  fraiseql.resilience.serving_info:
+  register: serving
+"""
+
+RETURN = r"""
+name:
+  description: Name of the member.
+  returned: success
+  type: str
+  sample: pg-a2
+lacks:
+  description: What the databases use, and this host does not have.
+  returned: success
+  type: list
+  elements: str
+  sample: [the library $libdir/hstore]
+unlogged:
+  description: The unlogged tables that are not empty. A standby cannot tell, and lists all of them.
+  returned: success
+  type: list
+  elements: str
+  sample: [shop.public.carts]
+unread:
+  description: The databases that could not be read.
+  returned: success
+  type: list
+  elements: str
+silent_repositories:
+  description: The numbers of the repositories that did not answer.
+  returned: O(repositories=true)
+  type: list
+  elements: int
+"""
+
+from pathlib import Path
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, serving_facts
+
+
+def main() -> None:
+    set_common_umask()
+    module = AnsibleModule(
+        argument_spec={
+            "repositories": {"type": "bool", "default": False},
+            "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
+            "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
+        },
+        supports_check_mode=True,
+    )
+    try:
+        member = armed.member(module.params["descriptor"])
+        facts = serving_facts.read(member, run=run)
+        if module.params["repositories"]:
+            config = Path(module.params["config"])
+            facts["silent_repositories"] = serving_facts.silent_repositories(member, config, run=run)
+    except ResilienceError as error:
+        module.fail_json(**error.as_result())
+    module.exit_json(changed=False, **facts)
+
+
+if __name__ == "__main__":
+    main()
