@@ -253,7 +253,8 @@
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"
         not_tested: >-
-          {{ ['The outage before this run, and commits that were acknowledged before it'] + plan.not_tested | default([])
+          {{ ['The outage before this run, and commits that were acknowledged before it']
+             + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
              + cluster.hazards | map(attribute='detail') }}
 
     - name: Show the result of the failover
