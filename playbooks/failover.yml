@@ -24,8 +24,13 @@
       {{ resilience_lost_region | default('', true) | string | length > 0
          and hostvars[repository].resilience_region | default('') | string == resilience_lost_region | string }}
     repository_away: "{{ in_lost_region or repository_asked.unreachable | default(false) }}"
-    repository_lost: "{{ repository_away or left_out.stat.exists | default(false) }}"
-    protection: "{{ hostvars[groups['resilience_members_' ~ resilience_cluster] | first].resilience_protection | default('sync') }}"
+    repository_lost: "{{ repository_away or 1 not in readable }}"
+    store_lost: "{{ 2 not in readable }}"
+    readable: "{{ repositories_asked.timelines | map(attribute='repo') | intersect([1, 2]) }}"
+    any_member: "{{ groups['resilience_members_' ~ resilience_cluster] | first }}"
+    with_store: "{{ hostvars[any_member].pgbackrest_s3_endpoint | default('') | length > 0 }}"
+    left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
+    protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
@@ -150,7 +155,7 @@
           # Ansible evaluates this host even if an earlier run has promoted and this run chose no candidate.
           delegate_to: "{{ plan.candidate | default(repository) }}"
           # If repository 1 is the only one, it is not left out. The promotion then tries for a minute to read it.
-          when: repository_lost and hostvars[plan.candidate].pgbackrest_s3_endpoint | default('') | length > 0
+          when: repository_away and with_store
 
         - name: Let commits go on if no synchronous standby is left
           ansible.builtin.include_tasks: tasks/commits_released.yml
@@ -221,6 +226,23 @@
         absent: "{{ absent + connected.receivers }}"
       when: "'receiver_away' in connected.hazards | map(attribute='code')"
 
+    - name: Read which repositories answer the new primary
+      fraiseql.resilience.recovery_window_info:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        answer_within: 15
+        read_wal: false
+      delegate_to: "{{ connected.primary | default(repository, true) }}"
+      register: repositories_asked
+
+    # Otherwise, archiving would wait for it at each segment. The playbook rejoin adds it again, with the WAL that it missed.
+    - name: Stop archiving WAL to a repository that does not answer
+      fraiseql.resilience.pgbackrest_repository:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        repo: "{{ 1 if repository_lost else 2 }}"
+        state: lost
+      delegate_to: "{{ connected.primary | default(repository, true) }}"
+      when: repository_lost != store_lost and with_store
+
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
@@ -228,12 +250,12 @@
 
     - name: Check that a repository is available for a backup
       fraiseql.resilience.require:
-        that: not repository_lost or hostvars[cluster.primary].pgbackrest_s3_endpoint | default('') | length > 0
+        that: not (repository_lost and store_lost)
         message: >-
-          {{ cluster.primary }} is primary and accepts writes, but its new timeline has no backup: the only repository is lost. WAL
-          collects on {{ cluster.primary }} until its disk is full
+          {{ cluster.primary }} is primary and accepts writes, but its new timeline has no backup: {{ 'no repository answers'
+          if with_store else 'the only repository is lost' }}. WAL collects on {{ cluster.primary }} until its disk is full
         next_step: >-
-          start {{ repository }} again, then run this command again: it continues from here
+          start {{ repository }} again, or repair its service pgbackrest, then run this command again: it continues from here
         next_variables: {resilience_lost_region: null}
         changed: true
 
@@ -255,12 +277,12 @@
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + cluster.hazards | map(attribute='detail') }}
+             + cluster.hazards | map(attribute='detail') + left_out | map('regex_replace', '^', 'Archiving to ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
           {% for hazard in cluster.hazards %}WARNING: {{ hazard.detail }}. {% endfor %}
-          {{ 'Next: when %s can run again, run the playbook rejoin.' | format(absent | join(' and ')) if absent else '' }}
+          {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
       when: not nested

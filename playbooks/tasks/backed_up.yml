@@ -1,6 +1,7 @@
 ---
 # Included on the observer. Takes the first backup of the new history. Needs: repository, cluster. May have: repository_lost. Then the
-# primary itself takes a full backup into the object store, and this also proves archiving.
+# primary itself takes a full backup into the object store, and this also proves archiving. And store_lost, if the object
+# store does not answer.
 - name: backed_up | Take a backup on the new timeline
   fraiseql.resilience.pgbackrest_backup:
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
@@ -23,7 +24,7 @@
 
 # The new timeline may begin before the oldest backup of repository 2. Then the loss of a region would lose all newer data.
 - name: backed_up | Make sure that repository 2 can restore the new timeline
-  when: not repository_lost | default(false)
+  when: not repository_lost | default(false) and not store_lost | default(false)
   delegate_to: "{{ repository }}"
   block:
     - name: backed_up | Read which timelines the repositories can restore

@@ -1,5 +1,5 @@
 ---
-# Included on the observer before a failover. Needs: cluster, repository, unprotected. Registers: earlier, left_out. In check mode, it
+# Included on the observer before a failover. Needs: cluster, repository, unprotected. Registers: earlier. In check mode, it
 # ends the play if an earlier run promoted a member.
 #
 # A run that was killed after the promotion left a file on the new primary. The file says that the new history is not protected yet.
@@ -10,15 +10,6 @@
   delegate_to: "{{ cluster.primary | default(repository, true) }}"
   register: earlier
   when: cluster.primary is not none and cluster.engine == 'manual'
-
-# The earlier run may have been told that the region is lost, and this run not.
-- name: earlier_failover | Check whether the primary stopped archiving to repository 1
-  ansible.builtin.stat:
-    path: /var/lib/fraiseql-resilience/lost-repository-1
-    get_checksum: false
-  delegate_to: "{{ cluster.primary | default(repository, true) }}"
-  register: left_out
-  when: earlier.stat.exists | default(false)
 
 - name: earlier_failover | Show the plan to complete the earlier failover
   ansible.builtin.debug:

@@ -99,9 +99,9 @@ def write(path: Path, text: str, *, like: Path | None = None) -> None:
 
 
 def end_waiting(client: Client) -> int:
-    """Terminate running archive-get commands, which still wait for the lost repository. Returns their number.
+    """Terminate running archive commands, which still wait for the lost repository. Returns their number.
 
-    PostgreSQL then runs its restore_command again.
+    PostgreSQL then runs its restore_command or archive_command again.
     """
     count = 0
     for entry in PROC.iterdir():
@@ -117,7 +117,8 @@ def _asks_archive(process: Path, client: Client) -> bool:
         argv = (process / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0")
     except (FileNotFoundError, ProcessLookupError):
         return False  # The process has ended.
-    return Path(argv[0]).name == client.program and f"--stanza={client.stanza}" in argv and "archive-get" in argv
+    asks = any(word.partition(":")[0] in ("archive-get", "archive-push") for word in argv)
+    return Path(argv[0]).name == client.program and f"--stanza={client.stanza}" in argv and asks
 
 
 def missed(client: Client, stanza: Stanza, repo: int, source: int) -> list[str]:
