@@ -359,3 +359,19 @@ def test_the_screen_of_a_healthy_cluster_says_so() -> None:
     strange = Looking(Lab().fails("pg-b1", "memory", "none is left")).watched()["screen"]
     assert "No runbook has these signs. All runbooks: docs/runbooks/README.md" in strange
     assert "No runbook" not in "".join(Looking(Lab()).watched()["screen"])
+
+
+def test_a_runbook_that_is_not_recognised_is_not_advised(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(detection_rules, "THRESHOLD", 1.0)
+    found = Looking(crashed()).watched()
+    assert found["ranked"] and found["next_command"] is None
+    assert "Run it" not in "".join(found["screen"])
+
+
+def test_an_observer_that_is_not_set_up_needs_site(monkeypatch: pytest.MonkeyPatch) -> None:
+    lab = crashed()
+    seen = {**lab.seen(), "cluster": None, "cluster_reason": "no descriptor", "cluster_playbook": "site"}
+    monkeypatch.setattr(lab, "seen", lambda: seen)
+    found = Looking(lab).watched()
+    assert "fraiseql.resilience.site" in found["next_command"]
+    assert f"  {found['next_command']}" in found["screen"]

@@ -225,12 +225,11 @@ def test_the_wait_for_another_archive_push_has_a_limit(member: Member, monkeypat
         member.act("present", refill_from=2)
 
 
-def test_a_process_that_already_waits_for_the_repository_is_ended(member: Member, tmp_path: Path) -> None:
+@pytest.mark.parametrize("verb", ["archive-get", "archive-push:async"])
+def test_a_process_that_already_waits_for_the_repository_is_ended(member: Member, verb: str, tmp_path: Path) -> None:
     """A waiting program with the same name replaces pgBackRest."""
     code = "import time; time.sleep(60)"
-    waiting = subprocess.Popen(
-        ["pgbackrest", "-c", code, "--stanza=lab", "archive-get", "1"], executable=sys.executable
-    )
+    waiting = subprocess.Popen(["pgbackrest", "-c", code, "--stanza=lab", verb, "1"], executable=sys.executable)
     other = subprocess.Popen(["pgbackrest", "-c", code, "--stanza=b", "archive-get", "1"], executable=sys.executable)
     for one in (waiting, other):
         (tmp_path / "proc" / str(one.pid)).symlink_to(f"/proc/{one.pid}")
