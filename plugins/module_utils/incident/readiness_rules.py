@@ -290,7 +290,7 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
         return None
     if window is not None and not window["windows"]:
         return "backup"
-    if "cluster_commits_unconfirmed" in wrong:
+    if "cluster_commits_unconfirmed" in wrong and "clients_can_write" not in wrong:
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
