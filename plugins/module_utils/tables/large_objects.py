@@ -28,6 +28,8 @@ OWNED = """SELECT json_build_object('oids', coalesce(json_agg(oid::bigint) FILTE
 #: An empty object has no page.
 PAGES = """COPY (SELECT object, coalesce(pageno, 0) * current_setting('block_size')::bigint / 4, coalesce(data, '')
   FROM unnest(ARRAY{oids}::oid[]) AS object LEFT JOIN pg_largeobject ON loid = object) TO STDOUT;"""
+#: The restored pages, with the keys of :func:`referred`.
+COUNTED = "SELECT json_build_object('stored', count(DISTINCT object), 'bytes', sum(length(data))) FROM {pages}"
 #: 131072 opens an object for writing. An object that still exists keeps its privileges.
 WRITTEN = """/* This overwrites the current content of these large objects. No copy of that content stays. */
 SELECT count(lo_create(object))

@@ -32,6 +32,11 @@ def lost(old: Definition, present: Definition | None, now: t.Sequence[Object], r
     if present is not None and not same_table(old, present):
         kept = [sql for _needs, sql in present["attached"]]
         found += [own(old, sql, sql) for _needs, sql in old["attached"] if sql not in kept]
+    gone = [name for name in old["dependents"] if present is None or name not in present["dependents"]]
+    links = [
+        f"the link of {old['text']} to {name}" for name in gone if name.startswith(("subscription ", "extension "))
+    ]
+    found += [{**own(old, name, ""), "relation": None, "sql": None} for name in links]
     if old["hypertable"] and not (present and present["hypertable"]):
         found.append(own(old, f"hypertable {old['text']}, with its policies and compression", _hypertable(old)))
     return sorted(found, key=lambda one: one["level"])

@@ -10,6 +10,7 @@ import typing as t
 from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     comparison_sql,
     facts,
@@ -90,11 +91,25 @@ def of(loaded: Loaded) -> dict[str, t.Any]:
     }
 
 
+def _copied(loaded: Loaded, *, trusted: bool) -> Check:
+    """Compare the restored rows, and the size of their large objects, with the temporary copy."""
+    old, text = loaded.old, loaded.restored["text"]
+    then, why = old["digest"]
+    now, reason = loaded.counted(comparison_sql.guarded([text], [], trusted=trusted) + comparison_sql.digest(old, text))
+    check = report_rules.copied(then, now, why or reason)
+    if loaded.pages is None or check.verdict is not Verdict.PASSED:
+        return check
+    guard = comparison_sql.guarded([loaded.pages], [], trusted=trusted)
+    now, reason = loaded.counted(guard + large_objects.COUNTED.format(pages=loaded.pages))
+    then = {key: old["large_objects"][key] for key in ("stored", "bytes")}
+    if now == then:
+        return check
+    reason = f"its large objects are {now or reason}, but those in the temporary copy were {then}"
+    return Check(check.name, Verdict.FAILED if now else Verdict.UNKNOWN, reason)
+
+
 def _compared(loaded: Loaded, present: Definition | None, *, trusted: bool) -> dict[str, t.Any]:
     old, restored, own = loaded.old, loaded.restored, [loaded.restored["text"]]
-    then, why = old["digest"]
-    now, reason = loaded.counted(comparison_sql.guarded(own, [], trusted=trusted) + comparison_sql.digest(old, own[0]))
-    copy = report_rules.copied(then, now, why or reason)
     comparison, why = None, "the table does not exist any more"
     if present is not None:
         guard = comparison_sql.guarded(own, [present["text"]], trusted=trusted)
@@ -110,7 +125,7 @@ def _compared(loaded: Loaded, present: Definition | None, *, trusted: bool) -> d
                 found, reason = loaded.counted(guard + comparison_sql.broken(restored, one))
             broken[one["name"]] = found or {"rows": None, "reason": reason}
     return {
-        "copy": copy.as_dict(),
+        "copy": _copied(loaded, trusted=trusted).as_dict(),
         "comparison": comparison,
         "not_compared": why,
         "comparison_missed": bool(present and not comparison and not rules.not_comparable(present, loaded.owner)),
@@ -173,7 +188,9 @@ def _lost(
         # These objects read the table when they are created, and so run code of its owner.
         reads = any(name.startswith(("materialized view ", "constraint ")) for name in names)
         unsafe = reads and role in superusers and owner not in superusers
-        if not lines or unsafe or rules.CONTROL_IN_SQL.search("".join(lines)) or rules.CONTROL.search(role):
+        if not lines:
+            sql = report_rules.remarks(["This needs a decision. The playbook restore_copy shows how it was defined."])
+        elif unsafe or rules.CONTROL_IN_SQL.search("".join(lines)) or rules.CONTROL.search(role):
             sql = report_rules.remarks(["Read this SQL first. It is not safe to paste.", *"\n".join(lines).split("\n")])
         else:
             sql = loaded.part(lines, [role])

@@ -34,6 +34,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import 
     facts,
     loading,
     logins,
+    lost_rules,
     rules,
     swap_sql,
 )
@@ -301,6 +302,7 @@ def test_a_schema_returns_with_the_large_objects_of_its_owner_only(site: Site) -
     assert names == 'shop.files."*",shop.files."a.b"'
     found = site.load(names, extracted)["tables"]['shop.files."*"']
     assert site.ask(f"SELECT object FROM {found['large_objects']}") == "5001"
+    assert found["copy"]["verdict"] == "passed"
     assert "1 of them did not belong to app" in found["missing_parts"]["large objects"]
     assert site.left() == []
     site.step("kept", names)
@@ -604,3 +606,5 @@ def test_a_table_of_a_subscription_is_not_swapped(site: Site) -> None:
     present = facts.read(LocalServer.of(member, command.run), "shop", "public", "fed")
     site.ask("DROP SUBSCRIPTION feed", "postgres")
     assert swap_sql.blocking(old, present) == ["subscription feed"]
+    [link] = lost_rules.lost({**(present or {}), "objects": []}, None, [], [])
+    assert link["name"] == "the link of public.fed to subscription feed", "after a DROP, it is missing"

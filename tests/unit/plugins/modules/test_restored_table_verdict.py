@@ -84,6 +84,9 @@ CREATE TABLE item (id int PRIMARY KEY, cart int REFERENCES cart ON DELETE CASCAD
 CREATE TABLE review (buyer int REFERENCES buyer ON DELETE SET NULL); INSERT INTO review VALUES (1);
 
 CREATE TABLE early (id int PRIMARY KEY); INSERT INTO early VALUES (1), (2);
+CREATE TABLE again (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE again_1 PARTITION OF again DEFAULT;
+CREATE INDEX ON again_1 (id); CREATE VIEW again_seen AS TABLE again; CREATE TABLE other (id int REFERENCES again);
+CREATE TRIGGER noted BEFORE INSERT ON again FOR EACH ROW EXECUTE FUNCTION noted();
 CREATE SCHEMA ring;
 CREATE TABLE ring.store (id int PRIMARY KEY, boss int);
 CREATE TABLE ring.staff (id int PRIMARY KEY, store int REFERENCES ring.store);
@@ -99,11 +102,14 @@ AFTER = r"""
 DELETE FROM sale; DELETE FROM reading; DELETE FROM buyer;
 DELETE FROM ticket; ALTER TYPE state RENAME VALUE 'payed' TO 'paid';
 DROP TABLE pay.payment, ring.store, ring.staff, ring.cache CASCADE;
+DROP TABLE again CASCADE;
+CREATE TABLE again (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE again_1 PARTITION OF again DEFAULT;
+CREATE INDEX ON again_1 (id); CREATE VIEW again_seen AS TABLE again;
 ALTER TABLE early RENAME TO late; DELETE FROM late WHERE id = 1;
 \connect - postgres
 DROP TABLE film.film, lent.film CASCADE;
 """
-NAMES = "sale abroad reading account ticket fresh item cart buyer late film.film lent.film pay.payment ring.*"
+NAMES = "sale abroad reading account ticket fresh item cart buyer late again film.film lent.film pay.payment ring.*"
 
 
 def dump(site: Site, schema: str) -> list[str]:
@@ -129,7 +135,7 @@ class Damaged:
         self.sales = site.ask("TABLE sale")
         site.damage(AFTER)
         self.present = site.step("planned", full(NAMES))
-        self.extracted = site.step("extracted", full(NAMES), present=self.present)
+        self.extracted = site.step("extracted", full(NAMES), present=self.present, existed=True)
 
     def load(self, names: str, **given: t.Any) -> dict[str, t.Any]:
         return self.site.step("loaded", full(names), **{"extracted": {**self.extracted, "left_out": {}}, **given})
@@ -244,6 +250,13 @@ def test_a_renamed_table_is_found_under_the_name_that_it_had(damaged: Damaged) -
     assert "The table that was public.early then is now shop.public.late." in loaded["report"]
     assert damaged.follow(loaded, "Bring deleted|Or put") == ["app"]
     assert damaged.site.ask("SELECT count(*) FROM late") == "2"
+
+
+def test_only_what_a_migration_did_not_create_again_is_missing(damaged: Damaged) -> None:
+    [found] = damaged.load("again")["tables"].values()
+    assert "The current public.again is another table than the one that had this name then." in found["notes"]
+    missing = [name.split(" BEFORE")[0] for one in found["lost"] for name in one["names"]]
+    assert missing == ["CREATE TRIGGER noted", "constraint other_id_fkey on table public.other"]
 
 
 def test_a_relation_that_the_plan_did_not_name_fails_the_verdict(damaged: Damaged) -> None:

@@ -9,7 +9,7 @@ import typing as t
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables import (
     names_sql,
     rules,
@@ -85,6 +85,14 @@ def test_an_unknown_table_is_refused(exists: bool, listings: t.Any, later: bool,
         assert refused, error
     else:
         assert not refused
+
+
+def test_a_hypertable_with_a_compressed_chunk_is_refused() -> None:
+    """9: compressed, with newer rows beside the compressed ones."""
+    table = {"chunks": [{"schema": "s", "name": "own", "text": "s.own"}]}
+    rules.demand_uncompressed(INVOICES, table, [("s", "own", "0"), ("s", "other", "1")])
+    with pytest.raises(RefusedError, match="1 of its chunks were compressed"):
+        rules.demand_uncompressed(INVOICES, table, [("s", "own", "9")])
 
 
 def test_a_long_name_stays_unique_and_complete_characters_remain() -> None:
