@@ -62,6 +62,7 @@ action_groups:
     - rejoin
     - require
     - restore_plan_info
+    - restore_promise_info
     - restored_copy
     - restored_table
     - rto_timer

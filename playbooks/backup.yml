@@ -78,8 +78,9 @@
         that: (backup_line | default({}, true)).verdict | default('') == 'passed'
         message: >-
           {% if backup_line %}The backup did not pass all checks (verdict {{ backup_line.verdict }}): {{ backup_line.checks |
-          rejectattr('verdict', 'eq', 'passed') | map(attribute='reason') | join('; ') }}. {% else %}The backup left no result: its
+          rejectattr('verdict', 'eq', 'passed') | map(attribute='reason') | join('; ') }}{% else %}The backup left no result: its
           service resilience-backup@{{ backup_instance }} was killed, or did not start.{% endif %}
+        next_step: "{{ (backup_line | default({}, true)).next_step | default(omit, true) }}"
         next_shell: journalctl --no-pager --lines 50 --unit resilience-backup@{{ backup_instance }}
         next_variables: {}
         changed: true

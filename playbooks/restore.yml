@@ -8,6 +8,8 @@
 # resilience_restore_type is one of time, lsn, xid, name, immediate, default (the newest); with resilience_restore_exclusive
 # the target itself is left out. The old data stay beside the new ones until the playbook restore_commit removes them.
 #
+# One repository with the target is enough. Empty hosts are set up: members, repository host, gateways and the observer.
+#
 # If a whole region is lost with the repository host, name it with resilience_lost_region. With resilience_accept_loss, give the reason
 # why rows that had not reached the object store may be lost. The members of the other regions are then restored from the object store.
 - name: Check that the restore is confirmed and approved
@@ -19,9 +21,21 @@
 - name: Check that the requested restore is possible
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
-  vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
   tasks:
+    - name: Set up the observer if its host is new
+      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      vars:
+        host_function: observer
+        host_role: observer
+
+    - name: Require an observer for the plan of the restore
+      fraiseql.resilience.require:
+        that: descriptor.stat.exists or not ansible_check_mode
+        message: >-
+          The observer {{ inventory_hostname }} is a new host, so check mode cannot read the cluster's state. The restore sets up new
+          hosts first, and checks its target before it stops a member
+        next_step: run the same command again without --check
+
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
       register: cluster
@@ -33,18 +47,23 @@
       ansible.builtin.include_tasks: tasks/time_archived.yml
       when: cluster.primary is not none and not ansible_check_mode
 
-    - name: Check that the recovery window includes the restore target
-      ansible.builtin.include_tasks: tasks/target_judged.yml
-      vars:
-        asked: "{{ repository }}"
-      when: not restore.without_repository
-
-    # This is a list, because a group would keep the hosts of an earlier restore in the same run.
-    - name: Store in a variable which members get the restored data
+    # These are lists, because a group would keep the hosts of an earlier restore in the same run.
+    - name: Store in a variable which hosts the restore needs
       ansible.builtin.set_fact:
         restore_checks: "{{ restore.members }}"
+        restore_repositories: "{{ [] if restore.without_repository else groups['resilience_repositories_' ~ resilience_cluster] }}"
       delegate_to: localhost
       delegate_facts: true
+
+- name: Prepare the repository host for the restore
+  hosts: "{{ hostvars.localhost.restore_repositories | default([]) }}"
+  gather_facts: false
+  tasks:
+    - name: Set up pgBackRest if the repository host is new
+      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      vars:
+        host_function: repository
+        host_role: pgbackrest
 
 - name: Prepare new hosts for the restore
   hosts: "{{ hostvars.localhost.restore_checks | default([]) }}"
@@ -62,6 +81,7 @@
   vars:
     prepared: "{{ restore.members | map('extract', hostvars) }}"
     member_is_new: "{{ hostvars[restore.member].new_host }}"
+    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
   tasks:
     # If a member was unreachable, Ansible continues with the next plays in spite of any_errors_fatal.
     - name: Check that every member answers
@@ -76,11 +96,8 @@
       vars:
         silent: "{{ prepared | rejectattr('descriptor.stat', 'defined') | map(attribute='inventory_hostname') }}"
 
-    - name: Check that a restore from the object store can reach the target
-      ansible.builtin.include_tasks: tasks/target_judged.yml
-      vars:
-        asked: "{{ restore.member }}"
-      when: restore.without_repository and not (member_is_new and ansible_check_mode)
+    - name: Check that the restore can reach its target
+      ansible.builtin.include_tasks: tasks/restore_promised.yml
 
     - name: Check the disk space, repository and target of the restore
       fraiseql.resilience.pgbackrest_restore: &request
@@ -89,8 +106,8 @@
         exclusive: "{{ restore.exclusive }}"
         # PostgreSQL would follow the newest timeline in the archive, and that may be a second primary's.
         timeline: "{{ window.target.timeline }}"
-        repo: "{{ restore.repo | default(window.target.repo, true) | default(omit, true) }}"
-        set: "{{ restore.set | default(window.target.set, true) | default(omit, true) }}"
+        repo: "{{ window.target.repo }}"
+        set: "{{ window.target.set | default(omit, true) }}"
         keep: "{{ restore.keep }}"
         reuse: "{{ restore.reuse }}"
       delegate_to: "{{ restore.member }}"
@@ -102,7 +119,6 @@
 
     - name: Show the plan of the restore
       ansible.builtin.include_tasks: tasks/restore_shown.yml
-      when: ansible_check_mode
 
     - name: End the restore here in check mode
       ansible.builtin.meta: end_play
@@ -127,7 +143,7 @@
         mark: decided
         detail: >-
           {{ restore.member }} is restored from repository {{ planned.repo }} to {{ restore.type }} {{ restore.target }},
-          {{ (planned.size / 1048576) | round | int }} MB
+          along timeline {{ window.target.timeline }}, {{ (planned.size / 1048576) | round | int }} MB
 
     - name: Pause Patroni so that it does not fail over
       ansible.builtin.include_tasks: tasks/engine_patroni/paused.yml
@@ -142,7 +158,15 @@
           to_earlier_state: "{{ [restore.member] if restore.type != 'default' else [] }}"
           under_patroni: "{{ [restore.member] if cluster.engine == 'patroni' else [] }}"
           others: "{{ restore.members | reject('==', restore.member) }}"
-          new: "{{ prepared | selectattr('new_host') | map(attribute='inventory_hostname') }}"
+          new: "{{ new_members }}"
+          gateways: >-
+            {{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | map('extract', hostvars)
+               | rejectattr('inventory_hostname', 'in', lost_hosts) | map(attribute='inventory_hostname') }}
+      vars:
+        new_members: "{{ prepared | selectattr('new_host') | map(attribute='inventory_hostname') }}"
+        lost_hosts: >-
+          {{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('resilience_region', 'defined')
+             | selectattr('resilience_region', '==', resilience_lost_region | default(none)) | map(attribute='inventory_hostname') }}
       delegate_to: localhost
       delegate_facts: true
 
@@ -181,8 +205,17 @@
         running: >-
           {{ restore.members | map('extract', hostvars) | rejectattr('stopped.verdict', 'defined') | map(attribute='inventory_hostname') }}
 
-    - name: Fence a lost region and stop archiving to its repository
+    - name: Fence a lost region
       ansible.builtin.include_tasks: tasks/region_given_up.yml
+
+    # Recovery would stop at a repository that cannot say whether it has more WAL, and archiving would wait for it at each segment.
+    - name: Stop using repositories that cannot be read
+      fraiseql.resilience.pgbackrest_repository:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        repo: "{{ item.1 }}"
+        state: lost
+      delegate_to: "{{ item.0 }}"
+      loop: "{{ restore.members | product(promised.left_out) }}"
 
     - name: Copy missing WAL from pg_receivewal to the restored member
       ansible.builtin.include_tasks: tasks/received_wal_restored.yml
@@ -218,17 +251,23 @@
   hosts: "{{ hostvars.localhost.restoring.others | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  vars:
+    observed: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first] }}"
   tasks:
     # Use the same backup. A backup from after the target belongs to the abandoned history.
     - name: Restore the standby's data from the repository
       fraiseql.resilience.pgbackrest_restore:
         type: standby
-        repo: "{{ planned.repo }}"
-        set: "{{ planned.set }}"
+        repo: "{{ observed.planned.repo }}"
+        set: "{{ observed.planned.set }}"
         delta: true
         keep: false
-      vars:
-        planned: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].planned }}"
+
+    - name: Replay WAL of a time with higher settings
+      fraiseql.resilience.recovery_end:
+        standby: true
+        target_lsn: "{{ observed.recovery.checkpoint_lsn }}"
+      when: observed.recovery.checkpoint_lsn is not none
 
     - name: Allow PostgreSQL to start on the standby
       fraiseql.resilience.fencing:
@@ -252,12 +291,23 @@
       loop_control:
         loop_var: part
 
+- name: Set up new gateways
+  hosts: "{{ hostvars.localhost.restoring.gateways | default([]) }}"
+  gather_facts: false
+  tasks:
+    - name: Set up HAProxy and PgBouncer if the gateway is new
+      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      vars:
+        host_function: gateway
+        host_role: gateway
+
 - name: Wait for standbys and archiving, and back up the new timeline
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
-    repository_lost: "{{ restore.without_repository }}"
+    repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
+    store_lost: "{{ 2 in promised.left_out }}"
   tasks:
     # The observer may still know members that were removed from the inventory.
     - name: Store in a variable which members were not restored
@@ -269,30 +319,55 @@
       vars:
         gone: "{{ absent + (cluster.receivers if repository_lost else []) }}"
 
+    - name: Archive WAL to the new repository host
+      ansible.builtin.include_tasks: tasks/restore_repository_begun.yml
+      when: repository_host == 'new'
+
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
         gone: "{{ absent }}"
 
-    - name: Create the probe's tables if the restored data lack them
-      fraiseql.resilience.recovery_probe:
-        state: prepared
-      register: probe_prepared
-      until: probe_prepared is succeeded
-      retries: 15
-      delay: 2
-      when: restore.type != 'default'
+    - name: Reach the restored cluster through the gateway
+      block:
+        - name: Create the probe's tables if the restored data lack them
+          fraiseql.resilience.recovery_probe:
+            state: prepared
+          register: probe_prepared
+          until: probe_prepared is succeeded
+          retries: 15
+          delay: 2
+          when: restore.type != 'default' or resilience_probe | default({}) == {}
+      rescue:
+        # The new timeline needs its backup even if clients cannot reach it. The verdict says so.
+        - name: Report why the gateway does not answer
+          ansible.builtin.debug:
+            var: probe_prepared.msg
 
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/backed_up.yml
 
+    - name: Store in a variable which new hosts lack a part of their setup
+      ansible.builtin.set_fact:
+        restoring: "{{ hostvars.localhost.restoring | combine({'incomplete': incomplete_hosts}) }}"
+      vars:
+        incomplete_hosts: >-
+          {{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('new_host', 'defined') | selectattr('new_host')
+             | map(attribute='inventory_hostname') }}
+      delegate_to: localhost
+      delegate_facts: true
+
+- name: Complete the setup of new hosts
+  hosts: "{{ hostvars.localhost.restoring.incomplete | default([]) }}"
+  gather_facts: false
+  tasks:
+    - name: Set up timers, verification and monitoring on the new host
+      ansible.builtin.include_tasks: tasks/host_completed.yml
+
+- name: Judge the restore
+  hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
+  gather_facts: false
+  tasks:
     - name: Check the result of the restore unless a drill does it
       ansible.builtin.include_tasks: tasks/restore_judged.yml
       when: not hostvars.localhost.resilience_evidence.joined
-
-- name: Complete the setup of new members
-  hosts: "{{ hostvars.localhost.restoring.new | default([]) }}"
-  gather_facts: false
-  tasks:
-    - name: Set up verification and monitoring on the new member
-      ansible.builtin.include_tasks: tasks/host_completed.yml

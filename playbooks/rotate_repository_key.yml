@@ -385,6 +385,12 @@
       loop: "{{ rotation.earlier }}"
       delegate_to: "{{ cluster.primary }}"
 
+    - name: Add the backups of the new encryption key to the catalogue
+      ansible.builtin.command:
+        argv: [/usr/local/lib/fraiseql-resilience/backup, adopt]
+        # A repository host without timers has no catalogue.
+        removes: /etc/fraiseql-resilience/backup.json
+
     - name: Read to which times the backups of both encryption keys can restore
       fraiseql.resilience.recovery_window_info:
         stanza: "{{ resilience_stanza }}"

@@ -247,11 +247,11 @@
         msg: "{{ __resilience_adoption_shown.msg }}"
       when: ansible_check_mode and __resilience_adoption_shown.msg is defined
 
-- name: Mark the setup of new members as complete
-  hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"
+- name: Mark the setup of new hosts as complete
+  hosts: "{{ resilience_cluster | default('all') }}"
   gather_facts: false
   tasks:
-    - name: Mark the member's setup as complete
+    - name: Mark the host's setup as complete
       fraiseql.resilience.owned_files:
         files:
           - {dest: /var/lib/fraiseql-resilience/incomplete, state: absent}

@@ -1,11 +1,23 @@
 ---
-# Included on a member with a new host, once it has data. Sets up the rest of the host, as the playbook site does.
-- name: host_completed | Set up verification and monitoring on the host
+# Included on a new host, once the cluster runs. Sets up the rest of the host, as the playbook site does.
+- name: host_completed | Set up timers, verification and monitoring on the host
   ansible.builtin.include_role:
-    name: "fraiseql.resilience.{{ part }}"
-  loop: "{{ ['verification'] + (['monitoring'] if resilience_monitoring | default(false) | bool else []) }}"
+    name: "fraiseql.resilience.{{ part.key }}"
+  loop: "{{ wanted | dict2items | selectattr('value') }}"
   loop_control:
     loop_var: part
+    label: "{{ part.key }}"
+  vars:
+    is_member: "{{ 'resilience_members_' ~ resilience_cluster in group_names }}"
+    is_repository: "{{ 'resilience_repositories_' ~ resilience_cluster in group_names }}"
+    is_observer: "{{ 'resilience_observers_' ~ resilience_cluster in group_names }}"
+    monitored: "{{ resilience_monitoring | default(false) | bool }}"
+    wanted:
+      backup: "{{ is_repository }}"
+      health: "{{ not is_member and (is_observer or 'resilience_gateways_' ~ resilience_cluster in group_names) }}"
+      verification: "{{ is_member or is_repository }}"
+      responder: "{{ monitored and responder_port | default(8010) | int > 0 and (is_observer or is_repository) }}"
+      monitoring: "{{ monitored }}"
 
 - name: host_completed | Remove the mark that the host's setup is incomplete
   fraiseql.resilience.owned_files:

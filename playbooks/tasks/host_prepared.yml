@@ -11,7 +11,7 @@
       {{ engine }}
     next_step: >-
       remove {{ inventory_hostname }} from the inventory and run the restore again. Then add the host to the inventory again, and run the
-      playbook site
+      playbook site. If every member and the observer are new, restore with -e resilience_ha_engine=manual instead, then run the playbook site
 
 - name: host_prepared | Read the host's Debian release
   ansible.builtin.setup:

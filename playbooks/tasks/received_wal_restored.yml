@@ -1,7 +1,8 @@
 ---
-# Included on the observer before the data are restored. Needs: restore, window, repository. Registers: received, delivered.
+# Included on the observer before the data are restored. Needs: restore, window, repository, repository_host.
+# Registers: received, delivered.
 - name: received_wal_restored | Let recovery replay WAL that only pg_receivewal has
-  when: restore.type == 'default' and not restore.without_repository
+  when: restore.type == 'default' and repository_host != 'silent'
   block:
     - name: received_wal_restored | Fetch missing WAL for the restored member from pg_receivewal
       ansible.builtin.include_tasks: received_wal_carried.yml
@@ -9,8 +10,7 @@
         plan:
           candidate: "{{ restore.member }}"
           timeline: "{{ window.target.timeline }}"
-          candidate_lsn: "{{ (window.windows | selectattr('repo', '==', window.target.repo)
-                              | selectattr('timeline', '==', window.target.timeline) | last).to_lsn }}"
+          candidate_lsn: "{{ window.target.end_lsn }}"
 
     # Deliver the WAL before pg_receivewal removes it. A run after a killed one then finds the WAL here, with the LSN that recovery must
     # reach.
@@ -27,4 +27,4 @@
   fraiseql.resilience.received_wal:
     state: set_aside
   delegate_to: "{{ repository }}"
-  when: not restore.without_repository
+  when: repository_host != 'silent'

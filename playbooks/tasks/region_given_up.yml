@@ -1,5 +1,5 @@
 ---
-# Included on the observer once the other members are stopped. Fences the members of a lost region, and stops archiving to its repository.
+# Included on the observer once the other members are stopped. Fences the members of a lost region.
 # In check mode, it only finds out whether the members can be fenced. Needs: restore. Sets: fence, fence_unproven.
 - name: region_given_up | Reset the variables for the result of fencing
   ansible.builtin.set_fact:
@@ -21,12 +21,3 @@
     mark: fenced
     detail: "{{ (['every other member is stopped and masked'] + [fence.proof | default('')]) | select | join('; ') }}"
   when: fence_unproven | length == 0 and not ansible_check_mode
-
-- name: region_given_up | Stop archiving to the repository of the lost region
-  fraiseql.resilience.pgbackrest_repository:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repo: 1
-    state: lost
-  delegate_to: "{{ item }}"
-  loop: "{{ restore.members }}"
-  when: restore.without_repository and not ansible_check_mode

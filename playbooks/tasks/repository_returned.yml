@@ -1,5 +1,18 @@
 ---
 # Included on the observer after a rejoin. Needs: cluster. Registers: repositories, cluster, repaired.
+- name: repository_returned | Copy missing WAL to an object store that a restore has left out
+  fraiseql.resilience.pgbackrest_repository:
+    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    repo: 2
+    state: present
+    refill_from: 1
+    timeout: 30
+  delegate_to: "{{ item | default(inventory_hostname) }}"
+  loop: &running >-
+    {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
+       | map(attribute='name') | list) }}
+  when: hostvars[item].pgbackrest_s3_endpoint | default('') != ''
+
 - name: repository_returned | Copy missing WAL to the returned repository
   fraiseql.resilience.pgbackrest_repository:
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
@@ -9,9 +22,7 @@
   # Run this on all members, because an earlier run may have changed another member than today's primary. Ansible evaluates this host even
   # if it skips the task.
   delegate_to: "{{ item | default(inventory_hostname) }}"
-  loop: >-
-    {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
-       | map(attribute='name') | list) }}
+  loop: *running
   register: repositories
 
 - name: repository_returned | Check whether pg_receivewal streams

@@ -1,5 +1,48 @@
 ---
-# Included on the observer as the last tasks of a restore that is not part of a drill. Needs: restore, recovery.
+# Included on the observer as the last tasks of a restore that is not part of a drill. Needs: restore, window, promised, announced,
+# recovery, probe_prepared.
+- name: restore_judged | Read the unlogged tables and extensions of the restored databases
+  ansible.builtin.include_tasks: serving_read.yml
+  vars:
+    serving_members: "{{ cluster.members | selectattr('name', '==', cluster.primary) }}"
+
+- name: restore_judged | Compare the restored cluster with the plan
+  fraiseql.resilience.restore_promise_info:
+    cluster: "{{ cluster }}"
+    restore: "{{ restore }}"
+    window: "{{ window }}"
+    serving: "{{ announced }}"
+    recovery: "{{ recovery }}"
+    restored: "{{ serving.results | default([]) | first | default({}) }}"
+  register: promise_kept
+
+- name: restore_judged | Show what the restore did and did not bring back
+  ansible.builtin.debug:
+    msg: "{{ (promise_kept.checks | map(attribute='reason') + promised.notes + [recovery.low_setting]) | select | unique }}"
+
+- name: restore_judged | Judge a restore that clients cannot reach
+  when: probe_prepared is failed
+  block:
+    - name: restore_judged | Sign the evidence of a restore without a gateway
+      fraiseql.resilience.evidence:
+        state: sealed
+        report:
+          checks: "{{ promise_kept.checks + [{'name': 'clients_can_write', 'verdict': 'failed', 'reason': probe_prepared.msg}] }}"
+          not_tested: "{{ promised.notes }}"
+      register: sealed
+
+    - name: restore_judged | Copy the evidence to the repository host
+      ansible.builtin.import_tasks: evidence_copies.yml
+
+    - name: restore_judged | Check that clients reach the restored cluster
+      fraiseql.resilience.require:
+        that: sealed.verdict == 'passed'
+        message: >-
+          The cluster is restored and backed up, but clients cannot reach it through the gateway. Do not restore again. Evidence:
+          {{ sealed.path }}
+        next_playbook: runbooks.gateway_down.respond
+        changed: true
+
 - name: restore_judged | Compare the outage and lost rows of the restore with RTO and RPO
   ansible.builtin.include_tasks: judged.yml
   when: resilience_probe | default({}) != {}
@@ -12,14 +55,15 @@
     cut: >-
       {{ {'lsn': recovery.ended_at.lsn, 'timeline': recovery.ended_at.parent, 'inclusive': not restore.exclusive | bool,
           'new_timeline': recovery.timeline} if restore.type != 'default' else '' }}
-    not_tested:
-      - "Whether the restored data are the ones that their owner needs"
+    more_checks: "{{ promise_kept.checks }}"
+    not_tested: "{{ ['Whether the restored data are the ones that their owner needs'] + promised.notes }}"
 
 - name: restore_judged | Check that clients can write again after the restore
   ansible.builtin.include_tasks: service_proven.yml
   when: resilience_probe | default({}) == {}
   vars:
     required_phases: *phases
-    not_tested:
-      - "The outage before this run, and commits that were acknowledged before it"
-      - "Whether the restored data are the ones that their owner needs"
+    more_checks: "{{ promise_kept.checks }}"
+    not_tested: >-
+      {{ ['The outage before this run, and commits that were acknowledged before it',
+          'Whether the restored data are the ones that their owner needs'] + promised.notes }}

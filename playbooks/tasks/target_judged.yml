@@ -13,7 +13,7 @@
       repo: "{{ restore.repo | default(omit, true) }}"
       set: "{{ restore.set | default(omit, true) }}"
     segment: "{{ newest_segment | default(omit) if cluster.primary else omit }}"
-    answer_within: 15
+    answer_within: 10
     require: true
   delegate_to: "{{ asked }}"
   register: window

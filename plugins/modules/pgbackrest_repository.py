@@ -30,9 +30,12 @@ options:
     type: int
     default: 1
   state:
-    description: V(lost) stops using the repository. V(present) uses it again.
+    description:
+      - V(lost) stops using the repository. V(present) uses it again.
+      - V(bypassed) changes no setting, and ignores O(repo). If a repository does not answer, it pushes the primary's
+        waiting WAL to the others.
     type: str
-    choices: [lost, present]
+    choices: [lost, present, bypassed]
     required: true
   refill_from:
     description: >-
@@ -115,7 +118,7 @@ def argument_spec() -> dict[str, t.Any]:
     return {
         "stanza": {"type": "str", "required": True},
         "repo": {"type": "int", "default": 1},
-        "state": {"type": "str", "choices": ["lost", "present"], "required": True},
+        "state": {"type": "str", "choices": ["lost", "present", "bypassed"], "required": True},
         "refill_from": {"type": "int"},
         "made_anew": {"type": "bool", "default": False},
         "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
@@ -134,6 +137,9 @@ def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> d
         before = path.read_text(encoding="utf-8")
     except OSError as error:
         raise InputError(f"pgBackRest's configuration cannot be read: {error}", given=str(path)) from error
+    if params["state"] == "bypassed":
+        client = pgbackrest.Client(run, params["stanza"], user=params["user"], timeout=params["timeout"])
+        return {"changed": False, "refilled": 0 if check_mode else lost_repository.bypass(client, before, path)}
     if params["state"] == "lost":
         after, refilled = left_out(params, path, before, check_mode, run), None
     else:

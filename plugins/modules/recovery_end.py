@@ -14,6 +14,8 @@ description:
     server that answers queries may still be in recovery.
   - Reads from the new timeline's history file where the recovery ended.
   - If the server stops before that, the module fails at once with the last errors in the server's log.
+  - If the WAL comes from a time at which a setting such as C(max_connections) was higher, the module replays it without
+    hot standby, and restarts PostgreSQL afterwards.
 version_added: 1.0.0
 author:
   - FraiseQL contributors (@fraiseql)
@@ -23,6 +25,12 @@ options:
   target_lsn:
     description: WAL position (LSN) that the recovery must reach. The module fails if the recovery ended before it.
     type: str
+  standby:
+    description: >-
+      Whether the member is a standby from the same backup as a member that returned RV(checkpoint_lsn). It replays WAL
+      up to that O(target_lsn) without hot standby, and stops. Nothing is returned.
+    type: bool
+    default: false
   timeout:
     description: Seconds to wait at most for the end of the recovery.
     type: float
@@ -62,6 +70,18 @@ ended_at:
       description: PostgreSQL's reason for the end of the recovery.
       returned: always
       type: str
+last_commit:
+  description: Time of the last replayed commit, in seconds since 1970. None if no commit was replayed.
+  returned: success outside check mode
+  type: float
+low_setting:
+  description: PostgreSQL's words about a setting that was too low for hot standby. None if there was none.
+  returned: success outside check mode
+  type: str
+checkpoint_lsn:
+  description: After a replay without hot standby, the LSN from which on standbys can use it again. Otherwise None.
+  returned: success outside check mode
+  type: str
 forgotten:
   description: Recovery settings that were removed after the recovery.
   returned: success outside check mode
@@ -121,8 +141,7 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
     :raises UnknownError: the recovery did not end in time, or ended before ``target_lsn``.
     """
     begin = clock.monotonic_ns()
-    started = replay.start(member, run=run)
-    replay.await_end(member, timeout=timeout, run=run)
+    started, low_setting = replay.recover(member, timeout=timeout, run=run)
     seen = clock.monotonic_ns()
     timeline = replay.timeline(member, run=run)
     result: dict[str, t.Any] = {
@@ -130,6 +149,8 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
         "timeline": timeline,
         "seconds": (seen - begin) / 1e9,
         "clock": seen,
+        "last_commit": replay.last_commit(member, run=run),
+        "low_setting": low_setting,
     }
     # Each recovery begins a new timeline, so a member on timeline 1 had none.
     switch = last_switch(replay.read_history(member, timeline)) if timeline > 1 else None
@@ -146,7 +167,8 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
         )
     received_wal.forget_demand()
     forgotten = replay.forget_target(member, run=run)
-    return {**result, "changed": started or bool(forgotten), "forgotten": forgotten}
+    checkpoint = replay.with_hot_standby_again(member, timeout=timeout, run=run)
+    return {**result, "changed": started or bool(forgotten), "forgotten": forgotten, "checkpoint_lsn": checkpoint}
 
 
 def main() -> None:
@@ -154,9 +176,11 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "target_lsn": {"type": "str"},
+            "standby": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 3600},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
         },
+        required_if=[("standby", True, ("target_lsn",))],
         supports_check_mode=True,
     )
     try:
@@ -165,6 +189,9 @@ def main() -> None:
             checked_lsn(module.params["target_lsn"])
         if module.check_mode:
             module.exit_json(changed=not replay.is_started(member, run=run))
+        if module.params["standby"]:
+            replay.pass_checkpoint(member, module.params["target_lsn"], timeout=module.params["timeout"], run=run)
+            module.exit_json(changed=True)
         result = end_recovery(member, module.params["target_lsn"], module.params["timeout"])
     except ResilienceError as error:
         module.fail_json(**error.as_result())

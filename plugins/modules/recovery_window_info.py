@@ -193,6 +193,9 @@ target:
     last_record:
       description: For the type V(default), the LSN of the last archived record.
       type: str
+    end_lsn:
+      description: For the type V(default), the end of the archived WAL.
+      type: str
 unusable:
   description: The repositories that cannot be read or hold another cluster. A recovery must leave them out.
   returned: when O(target) was given

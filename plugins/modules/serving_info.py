@@ -57,6 +57,11 @@ unlogged:
   type: list
   elements: str
   sample: [shop.public.carts]
+unlogged_all:
+  description: All unlogged tables. One that is empty now may have had rows at the time of a restore's target.
+  returned: success
+  type: list
+  elements: str
 unread:
   description: The databases that could not be read.
   returned: success

@@ -82,7 +82,8 @@ def test_check_mode_plans_a_restore(lab: Lab, tmp_path: Path) -> None:
     plan = planned(lab, "restore", tmp_path / "evidence", restore_type="immediate")
     demand_plan(
         plan, tmp_path / "evidence",
-        rf"{primary} would be restored from repository \d+, \d+ MB with \d+ MB free; immediate: the end of backup",
+        rf"{primary} would be restored from repository \d+ along timeline \d+, \d+ MB with \d+ MB free;"
+        " immediate: the end of backup",
         r"the recovery window is repository \d+, timeline \d+: \S+ \([^)]+\) to \S+ \([^)]+\)",
     )  # fmt: skip
     demand_untouched(lab, before)

@@ -183,11 +183,9 @@ class Host:
             self.catalogue.end(repo)
             raise
         except ResilienceError as error:
-            reason = " ".join(
-                [error.message, *([f"Next: {error.next_step}."] if error.next_step else []), *self.room(repo)]
-            )
+            reason = ". ".join(part.rstrip(". ") for part in (error.message, *self.room(repo)))
             check = Check("backup: it was taken", Verdict.FAILED, reason)
-            return self.nothing(repo, kind, about, check, time.monotonic() - begin)
+            return {**self.nothing(repo, kind, about, check, time.monotonic() - begin), "next_step": error.next_step}
         facts = self.look(stanza, repo, taken.backup, kind)
         line = self.line(repo, kind, about, judge.judge(facts, self.trend), taken.seconds)
         return {

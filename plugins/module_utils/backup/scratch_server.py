@@ -27,6 +27,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import co
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
+    LOGIN_REFUSED,
     fatal_lines,
     history_file_name,
 )
@@ -101,8 +102,6 @@ SELECT json_object_agg(owner, indexes) FROM (
      AND indisvalid AND indisready AND indislive
    GROUP BY relowner) AS found (owner, indexes);
 """
-#: A login that PostgreSQL refuses after its recovery. Waiting does not help then.
-REFUSED = re.compile(r'FATAL: +((?:database locale|database "|role ").*)')
 CONNECTABLE = "SELECT json_agg(datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
 NEW_TABLESPACE = "a tablespace is newer than the backup, so the copy needs a later backup"
 
@@ -140,7 +139,7 @@ class Server:
             try:
                 return True if self.sql.value("SELECT pg_is_in_recovery()") == "f" else None
             except CommandError as error:
-                if refused := REFUSED.search(error.stderr_tail):
+                if refused := LOGIN_REFUSED.search(error.stderr_tail):
                     why = lacking_rules.of(error.stderr_tail) or refused[1]
                     raise UnknownError(f"the restored copy refuses the login: {why}") from error
                 return None

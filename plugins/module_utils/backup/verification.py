@@ -22,6 +22,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
+    backups_facts,
     content_store,
     records,
     repository_files_rules,
@@ -176,7 +177,8 @@ def _look(order: Order, place: scratch.Place, found: Findings, run: Runner) -> S
     own = window_rules.windows(held)
     found.add(Check(f"repository {order.repo}: it can be read", Verdict.PASSED, ""))
     found.add(*window_rules.judge_repository(held, own))
-    found.add(judge.catalogued(order.repo, catalogue, {backup.label for backup in stanza.backups}))
+    key = backups_facts.named_key(Path(place.configuration), order.repo)
+    found.add(judge.catalogued(order.repo, catalogue, {backup.label for backup in stanza.backups}, key))
     return Source(client, stanza, held, own)
 
 

@@ -163,9 +163,15 @@ def configuration(files: t.Mapping[str, t.Any] | None, broken: t.Sequence[str], 
     return Check(name, Verdict.PASSED, f"the manifest has a copy of {len(files)} files, and PostgreSQL can read them")
 
 
-def catalogued(repo: int, entries: t.Sequence[t.Mapping[str, t.Any]], labels: t.Collection[str]) -> Check | None:
-    """Check that the repository still has the catalogue's newest good backup; None if the catalogue has none."""
-    good = [one for one in entries if one.get("repo") == repo and one.get("verdict") == "passed" and one.get("label")]
+def catalogued(
+    repo: int, entries: t.Sequence[t.Mapping[str, t.Any]], labels: t.Collection[str], key: str | None = None
+) -> Check | None:
+    """Check that the repository still has the catalogue's newest good backup; None if the catalogue has none.
+
+    :param key: the ID of the repository's key. A key rotation gives the repository's number to another repository.
+    """
+    own = [one for one in entries if one.get("repo") == repo and one.get("key_id") == key]
+    good = [one for one in own if one.get("verdict") == "passed" and one.get("label")]
     if not good:
         return None
     name, newest = f"repository {repo}: it holds what the catalogue says", good[-1]["label"]

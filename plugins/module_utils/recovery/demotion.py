@@ -27,8 +27,8 @@ POLL_SECONDS = 0.2
 STALE_SLOTS = "FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"
 COUNT_SLOTS = f"SELECT count(*) {STALE_SLOTS}"
 DROP_SLOTS = f"SELECT count(pg_drop_replication_slot(slot_name)) {STALE_SLOTS}"
-#: A recovery target in a settings file.
-TARGET = re.compile(r"\s*recovery_target\w*\s*=")
+#: What a restore writes into a settings file: its target, and sometimes that hot standby is off.
+TARGET = re.compile(r"\s*(recovery_target\w*|hot_standby)\s*=")
 #: systemd's states of a unit that neither runs nor starts.
 DOWN = ("inactive", "failed")
 

@@ -1,21 +1,30 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Starts a restored member and waits for the end of its recovery. Returns facts; other modules judge them."""
+"""Starts a restored member and waits for the end of its recovery. Returns facts; other modules judge them.
+
+With hot standby, PostgreSQL cannot replay WAL from a time at which max_connections, or one of four other settings, was
+higher than now. Such WAL is replayed without hot standby, as in every verification of a backup. That costs a restart,
+so it is the second try.
+"""
 
 from __future__ import annotations
 
+import re
 import typing as t
 from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fencing
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts, demotion, fencing
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
+    LOGIN_REFUSED,
     fatal_lines,
     history_file_name,
 )
@@ -25,8 +34,17 @@ POLL_SECONDS = 0.1
 #: Settings that a restore writes into postgresql.auto.conf.
 LEFT_SETTINGS = """
 SELECT string_agg(DISTINCT name, ' ') FROM pg_file_settings
- WHERE sourcefile LIKE '%/postgresql.auto.conf' AND (name = 'restore_command' OR name LIKE 'recovery\\_target%')
+ WHERE sourcefile LIKE '%/postgresql.auto.conf'
+   AND (name IN ('restore_command', 'hot_standby') OR name LIKE 'recovery\\_target%')
 """
+STATE = """
+SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'f'
+            WHEN pg_get_wal_replay_pause_state() = 'paused' THEN 'paused' ELSE 't' END
+"""
+#: PostgreSQL logs this before it pauses or ends the recovery. The next line has the setting and its values.
+TOO_LOW = re.compile(r"because of insufficient parameter settings(?:\n.*DETAIL: +(.*))?")
+#: Seconds for a start or a stop of the unit.
+UNIT_SECONDS = 600.0
 
 
 class RecoveryDied(UnknownError):
@@ -39,6 +57,14 @@ class RecoveryDied(UnknownError):
             next_step="correct this error, then run the playbook restore again; the old data are kept",
             next_playbook="restore",
         )
+
+
+class SettingTooLow(RecoveryDied):
+    """The WAL needs a higher setting, or a replay without hot standby."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__([reason])
+        self.reason = reason
 
 
 @dataclass(frozen=True)
@@ -73,25 +99,95 @@ def is_started(member: Member, *, run: Runner) -> bool:
     return _unit_state(member, run) in ("active", "activating")
 
 
-def await_end(member: Member, *, timeout: float, run: Runner) -> None:
+def recover(member: Member, *, timeout: float, run: Runner) -> tuple[bool, str | None]:
+    """Start the member, and wait for the end of its recovery. Returns whether it was down, and what setting was low."""
+    log = _log(member, run)
+    started = start(member, run=run)
+    try:
+        await_end(member, timeout=timeout, run=run, log=log)
+    except SettingTooLow as error:
+        run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
+        _set(member, {"hot_standby": "off"})
+        log = _log(member, run)
+        start(member, run=run)
+        await_end(member, timeout=timeout, run=run, log=log)
+        return True, error.reason
+    return started, None
+
+
+def await_end(member: Member, *, timeout: float, run: Runner, log: ServerLog | None = None) -> None:
     """Wait until the server has left recovery.
 
     Consistency is not the end: the server then answers queries, but it may stop a second later.
 
     :raises RecoveryDied: the unit stopped or failed.
-    :raises UnknownError: recovery did not end within ``timeout`` seconds.
+    :raises UnknownError: replay is paused, the login is refused, or recovery did not end within ``timeout`` seconds.
     """
-    log = ServerLog.from_now(member.log_file, member.data_dir, member.os_user, run)
-    settle = Deadline(5)
+    since, settle = log or _log(member, run), Deadline(5)
 
     def ended() -> bool | None:
-        if _in_recovery(member, run) is False:
+        state = _state(member, run)
+        if state == "f":
             return True
-        if _unit_state(member, run) in ("failed", "inactive") and settle.expired():
+        if state != "paused" and not (_unit_state(member, run) in demotion.DOWN and settle.expired()):
+            return None
+        text = since.read()
+        if low := TOO_LOW.search(text):
+            raise SettingTooLow(low[1] or low[0])
+        if state != "paused":
+            raise RecoveryDied(fatal_lines(text))
+        raise UnknownError(
+            f"the recovery on {member.name} cannot end, because its replay is paused: {' | '.join(fatal_lines(text))}",
+            changed=True,
+            next_step="find the reason in PostgreSQL's log, then run the playbook restore again; the old data are kept",
+            next_playbook="restore",
+        )
+
+    poll(ended, timeout=timeout, interval=POLL_SECONDS, what=f"the recovery on {member.unit} ends")
+
+
+def with_hot_standby_again(member: Member, *, timeout: float, run: Runner) -> str | None:
+    """Restart a recovered member that runs without hot standby. Call :func:`forget_target` first.
+
+    :returns: the LSN of the restart's checkpoint, after which WAL needs only the present settings. None: no restart.
+    """
+    server = _server(member, run)
+    if server.value("SHOW hot_standby") == "on":
+        return None
+    log = _log(member, run)
+    run(["systemctl", "restart", member.unit], timeout=UNIT_SECONDS)
+    await_end(member, timeout=timeout, run=run, log=log)
+    return server.value("SELECT checkpoint_lsn FROM pg_control_checkpoint()")
+
+
+def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) -> None:
+    """Let a stopped standby replay up to a checkpoint without hot standby. It stops there, and later starts from there.
+
+    :raises RecoveryDied: the server stopped earlier.
+    """
+    _set(member, {"hot_standby": "off", "recovery_target_lsn": lsn, "recovery_target_action": "shutdown"})
+    log, settle = _log(member, run), Deadline(5)
+    start(member, run=run)
+
+    def passed() -> bool | None:
+        if is_started(member, run=run):
+            return None
+        control = controldata_facts.read(vars(member), run=run)
+        if control is not None and control.shut_down and lsn_number(control.checkpoint_lsn) >= lsn_number(lsn):
+            return True
+        if settle.expired() and _unit_state(member, run) in demotion.DOWN:
             raise RecoveryDied(fatal_lines(log.read()))
         return None
 
-    poll(ended, timeout=timeout, interval=POLL_SECONDS, what=f"the recovery on {member.unit} ends")
+    poll(passed, timeout=timeout, interval=POLL_SECONDS, what=f"{member.name} has replayed WAL up to {lsn}")
+    run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
+    demotion.forget_target(Path(member.data_dir))
+
+
+def last_commit(member: Member, *, run: Runner) -> float | None:
+    """The time of the last replayed commit, in seconds since 1970. A restart makes PostgreSQL forget it."""
+    said = _server(member, run).value("SELECT extract(epoch FROM pg_last_xact_replay_timestamp())")
+    return float(said) if said else None
 
 
 def timeline(member: Member, *, run: Runner) -> int:
@@ -137,10 +233,28 @@ def _server(member: Member, run: Runner) -> LocalServer:
     return LocalServer(member.bin_dir, member.socket_dir, member.port, member.os_user, run)
 
 
-def _in_recovery(member: Member, run: Runner) -> bool | None:
+def _log(member: Member, run: Runner) -> ServerLog:
+    return ServerLog.from_now(member.log_file, member.data_dir, member.os_user, run)
+
+
+def _set(member: Member, settings: t.Mapping[str, str]) -> None:
+    file = Path(member.data_dir) / "postgresql.auto.conf"
+    added = "".join(f"{name} = '{value}'\n" for name, value in settings.items())
+    owned_files.write(file, (owned_files.read(file) or "") + added, mode=0o600)
+
+
+def _state(member: Member, run: Runner) -> str | None:
+    """The answer to :data:`STATE`; None if there is none yet."""
     try:
-        return _server(member, run).value("SELECT pg_is_in_recovery()") == "t"
-    except CommandError:
+        return _server(member, run).value(STATE)
+    except CommandError as error:
+        if refused := LOGIN_REFUSED.search(error.stderr_tail):
+            raise UnknownError(
+                f"the restored PostgreSQL on {member.name} refuses the login: {refused[1]}",
+                changed=True,
+                next_step="correct this error, then run the playbook restore again; the old data are kept",
+                next_playbook="restore",
+            ) from error
         return None
 
 

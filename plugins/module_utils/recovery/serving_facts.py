@@ -77,7 +77,14 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
             tables = [table for table, file in found["unlogged"].items() if whole["standby"] or _filled(member, file)]
             unlogged += [f"{name}.{table}" for table in sorted(tables)]
     unread = [name for name, found in answers.items() if found is None]
-    return {"name": member["name"], "lacks": sorted(lacks), "unlogged": unlogged, "unread": unread}
+    every = [f"{name}.{table}" for name, found in answers.items() if found for table in sorted(found["unlogged"])]
+    return {
+        "name": member["name"],
+        "unlogged_all": every,
+        "lacks": sorted(lacks),
+        "unlogged": unlogged,
+        "unread": unread,
+    }
 
 
 def silent_repositories(member: Facts, configuration: Path, *, run: Runner) -> list[int]:

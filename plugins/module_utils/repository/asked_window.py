@@ -120,13 +120,13 @@ def _asked(
         pgbackrest.demand_readable(stanza, [repo])
         return stanza
 
-    numbers = _configured() if within else []
+    numbers, left_out = _configured() if within else ([], [])
     together = None if numbers else client.info(only)
     if together is not None:
         numbers = [one.number for one in together.repositories if only in (None, one.number)]
     with ThreadPoolExecutor() as pool:
         answers = {repo: pool.submit(ask, repo) for repo in numbers}
-    stanzas, silent = {}, {}
+    stanzas, silent = {}, {repo: f"this host has stopped using repository {repo}" for repo in left_out}
     for repo, answer in answers.items():
         try:
             stanzas[repo] = answer.result()
@@ -137,13 +137,14 @@ def _asked(
     return stanzas, silent
 
 
-def _configured() -> list[int]:
-    """The numbers of this host's repositories; empty if its configuration is elsewhere."""
+def _configured() -> tuple[list[int], list[int]]:
+    """The repositories that this host uses, and those that it leaves out. Empty if its configuration is elsewhere."""
     try:
         text = Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
     except OSError:
-        return []
-    return lost_repository.repositories(text)
+        return [], []
+    used = lost_repository.repositories(text)
+    return used, [n for n in lost_repository.repositories(text.replace(lost_repository.PREFIX, "")) if n not in used]
 
 
 def _read(

@@ -11,11 +11,13 @@ so that they can be restored unchanged. A mark file stays until the repository h
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import re
 import signal
 import tempfile
 import typing as t
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 
@@ -42,6 +44,9 @@ MARKS = Path("/var/lib/fraiseql-resilience")
 #: Seconds to retry while another archive-push holds the archive's lock. Each holds it for one segment.
 LOCK_SECONDS = 60.0
 LOCK_POLL_SECONDS = 0.5
+#: Seconds that :func:`bypass` gives PostgreSQL's archiver, and then each repository.
+ARCHIVER_SECONDS, ANSWER_SECONDS = 3.0, 8.0
+DATA = re.compile(r"^pg1-path\s*=\s*(.+?)\s*$", re.MULTILINE)
 #: Name of a segment or a history in the archive. Other files are not copied.
 NAMED = re.compile(r"(?:^|/)([0-9A-F]{24})-[0-9a-f]{40}(?:\.[a-z0-9]+)?\Z|(?:^|/)([0-9A-F]{8}\.history)\Z")
 
@@ -80,16 +85,23 @@ def mark(repo: int) -> Path:
 
 def answers(client: Client, configuration: str, path: Path, repo: int) -> bool:
     """Whether pgBackRest can read the repository with ``configuration``."""
+    try:
+        with _tried(client, configuration, path) as asked:
+            demand_readable(asked.info(repo), [repo])
+    except ResilienceError:
+        return False
+    return True
+
+
+@contextlib.contextmanager
+def _tried(client: Client, configuration: str, path: Path) -> t.Iterator[Client]:
+    """Yield a client that uses ``configuration`` instead of the file ``path``."""
     tried = path.with_name(f".{path.name}.tried")
     write(tried, configuration, like=path)
     try:
-        asked = replace(client, options=(*client.options, f"--config={tried}"))
-        demand_readable(asked.info(repo), [repo])
-    except ResilienceError:
-        return False
+        yield replace(client, options=(*client.options, f"--config={tried}"))
     finally:
         owned_files.remove(tried)
-    return True
 
 
 def write(path: Path, text: str, *, like: Path | None = None) -> None:
@@ -103,22 +115,69 @@ def end_waiting(client: Client) -> int:
 
     PostgreSQL then runs its restore_command or archive_command again.
     """
+    return _end(client, "archive-(get|push)(:.*)?", signal.SIGTERM)
+
+
+def _end(client: Client, command: str, how: signal.Signals) -> int:
+    """Signal the stanza's pgBackRest processes whose command matches the pattern ``command``."""
     count = 0
     for entry in PROC.iterdir():
-        if entry.name.isdigit() and _asks_archive(entry, client):
+        if entry.name.isdigit() and _runs(entry, client, command):
             with contextlib.suppress(ProcessLookupError):
-                os.kill(int(entry.name), signal.SIGTERM)
+                os.kill(int(entry.name), how)
                 count += 1
     return count
 
 
-def _asks_archive(process: Path, client: Client) -> bool:
+def _runs(process: Path, client: Client, command: str) -> bool:
     try:
         argv = (process / "cmdline").read_text(encoding="utf-8", errors="replace").split("\0")
     except (FileNotFoundError, ProcessLookupError):
         return False  # The process has ended.
-    asks = any(word.partition(":")[0] in ("archive-get", "archive-push") for word in argv)
+    asks = any(re.fullmatch(command, word) for word in argv)
     return Path(argv[0]).name == client.program and f"--stanza={client.stanza}" in argv and asks
+
+
+def bypass(client: Client, configuration: str, path: Path) -> int:
+    """Push the WAL that waits on this primary to the repositories that answer. Returns the number of files.
+
+    A repository that hangs delays each segment by minutes, also for the others. PostgreSQL still keeps the WAL for it.
+    """
+    data = DATA.search(configuration)
+    if data is None:
+        return 0
+    wal = Path(data[1], "pg_wal")
+
+    def waiting() -> list[str]:
+        with owned_files.as_user(client.user):
+            return sorted(ready.stem for ready in wal.glob("archive_status/*.ready"))
+
+    with contextlib.suppress(UnknownError):
+        poll(lambda: None if waiting() else True, timeout=ARCHIVER_SECONDS, interval=0.1, what="WAL is archived")
+        return 0
+    repos = [repo for repo in repositories(configuration) if serves(repo)]
+    with ThreadPoolExecutor() as pool:
+        stanzas = dict(zip(repos, pool.map(lambda repo: _readable(client, repo), repos), strict=True))
+    held = [_names(client, stanza, repo) for repo, stanza in stanzas.items() if stanza is not None]
+    if len(held) in (0, len(repos)):
+        return 0
+    lacking = [name for name in waiting() if any(name not in names for names in held)]
+    others = functools.reduce(without, [repo for repo in repos if stanzas[repo] is None], configuration)
+    with _tried(client, others, path) as pushing:
+        for name in lacking:
+            # The archiver's process holds the lock while it waits. PostgreSQL starts a new one.
+            _end(client, "archive-push:async", signal.SIGKILL)
+            _push(pushing, str(wal / name))
+    return len(lacking)
+
+
+def _readable(client: Client, repo: int) -> Stanza | None:
+    try:
+        stanza = replace(client, timeout=ANSWER_SECONDS).info(repo)
+        demand_readable(stanza, [repo])
+    except ResilienceError:
+        return None
+    return stanza
 
 
 def missed(client: Client, stanza: Stanza, repo: int, source: int) -> list[str]:
@@ -139,7 +198,7 @@ def archive_histories(client: Client, stanza: Stanza, repo: int, configuration: 
 
     :returns: the number of files.
     """
-    data = re.search(r"^pg1-path\s*=\s*(.+?)\s*$", configuration, re.MULTILINE)
+    data = DATA.search(configuration)
     if data is None:
         return 0
     held = _names(client, stanza, repo)

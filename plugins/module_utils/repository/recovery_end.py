@@ -18,6 +18,8 @@ UNREAD = re.compile(
 )
 #: PostgreSQL logs this when it refuses a connection: "starting up", "not accepting connections", "shutting down".
 REFUSED = "FATAL:  the database system is "
+#: A login that PostgreSQL refuses although it accepts connections. Waiting does not help then.
+LOGIN_REFUSED = re.compile(r'FATAL: +((?:database locale|database "|role "|no pg_hba.conf entry).*)')
 
 
 @dataclass(frozen=True)

@@ -130,7 +130,7 @@ class Holdings:
 class Answer:
     """The judgement of a target. ``inside`` is None if only the WAL itself can tell.
 
-    ``last_record``: for the newest state, the last archived record. Recovery must replay it.
+    For the newest state: ``end_lsn`` is the end of the archive, and recovery must replay its ``last_record``.
     """
 
     inside: bool | None
@@ -139,6 +139,7 @@ class Answer:
     set: str | None = None
     timeline: int | None = None
     last_record: int | None = None
+    end_lsn: int | None = None
 
     @property
     def verdict(self) -> Verdict:
@@ -153,6 +154,7 @@ class Answer:
             "set": self.set,
             "timeline": self.timeline,
             "last_record": None if self.last_record is None else lsn_text(self.last_record),
+            "end_lsn": None if self.end_lsn is None else lsn_text(self.end_lsn),
         }
 
 
@@ -330,7 +332,7 @@ def best(answers: t.Sequence[Answer]) -> Answer:
     """
     for wanted in (True, None):
         if found := [answer for answer in answers if answer.inside is wanted]:
-            return max(found, key=lambda answer: answer.last_record or 0)
+            return max(found, key=lambda answer: answer.end_lsn or 0)
     return Answer(False, "; ".join(answer.reason for answer in answers) or "no repository could be read")
 
 
@@ -372,7 +374,7 @@ def _judge_latest(target: Target, fitting: t.Sequence[Window]) -> Answer:
         why = f"{window.reach.missing} is missing, so recovery would silently lose the later WAL"
         return _outside(target, fitting, why)
     answer = _inside(window, window.backups[-1], f"to the end of the archive, {lsn_text(window.reach.lsn)}")
-    return replace(answer, last_record=window.exact.last_record if window.exact else None)
+    return replace(answer, last_record=window.exact.last_record if window.exact else None, end_lsn=window.reach.lsn)
 
 
 def _judge_lsn(target: Target, fitting: t.Sequence[Window]) -> Answer:

@@ -75,29 +75,13 @@
       add the networks of these clients to postgresql_peer_networks, or add lines for them to postgresql_hba_entries, before lines that
       reject them. Clients without TLS or with an md5 password need such a line. To lock a client out, end its sessions first
 
-- name: configure | Check whether the repository has backups of this cluster
-  ansible.builtin.stat:
-    path: >-
-      {{ hostvars[item].pgbackrest_repo1_path | default('/var/lib/pgbackrest') }}{{
-      '/key-%s' | format(resilience_cipher_generation) if resilience_cipher_generation | int > 1 else ''
-      }}/backup/{{ resilience_stanza }}/backup.info
-    get_checksum: false
-  delegate_to: "{{ item }}"
-  loop: "{{ groups[resilience_repositories_group] | default([]) | select('in', groups[resilience_cluster]) }}"
-  register: __postgresql_backups
-  when: __postgresql_begins | bool
-
-- name: configure | Check that no backups exist before a new cluster is created
-  fraiseql.resilience.require:
-    that: __postgresql_backups.results | default([]) | selectattr('stat.exists', 'defined') | selectattr('stat.exists') | length == 0
-    message: >-
-      No member of {{ resilience_cluster }} has data, but the repository has backups of stanza {{ resilience_stanza }}. A new, empty cluster
-      could not use this stanza
-    next_step: >-
-      restore the cluster with the playbook restore. If the old cluster is no longer needed, delete its stanza from the repositories
-      instead
-    next_playbook: restore
-  when: __postgresql_begins | bool
+- name: configure | Check that no repository has backups before a new cluster is created
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.pgbackrest
+    tasks_from: unused.yml
+    apply:
+      tags: [postgresql_configure]
+  when: __postgresql_begins | bool and groups[resilience_repositories_group] | default([]) | intersect(groups[resilience_cluster]) | length > 0
 
 # Before version 1.1.0, the first directory belonged to root. The second one does if it is a mount point.
 - name: configure | Make the Linux user postgres own PostgreSQL's directories

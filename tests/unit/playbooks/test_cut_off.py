@@ -41,17 +41,17 @@ def opened(listed: t.Iterable[dict[str, t.Any]]) -> t.Iterator[dict[str, t.Any]]
 
 
 def test_the_receiver_removes_its_wal_only_after_a_member_has_it() -> None:
-    states = [task[RECEIVED]["state"] for task in tasks("restore") if RECEIVED in task]
-    assert states == ["delivered", "set_aside"]
+    states = [task[RECEIVED]["state"] for task in tasks("restore") if RECEIVED in task and not task.get("check_mode")]
+    assert states == ["measured", "delivered", "set_aside"]
 
 
 def test_recovery_must_reach_the_earlier_target_even_if_the_receiver_has_no_wal_left() -> None:
-    [block] = [task for task in tasks("restore") if any(RECEIVED in one for one in task.get("block", []))]
+    [block] = [task for task in task_file("received_wal_restored") if "block" in task]
     assert "received" not in block["when"]
     [delivered] = [task for task in block["block"] if task.get(RECEIVED, {}).get("state") == "delivered"]
     assert "received.require_lsn" in delivered[RECEIVED]["require_lsn"]
     [end] = [task["fraiseql.resilience.recovery_end"] for task in tasks("restore")
-             if "fraiseql.resilience.recovery_end" in task]  # fmt: skip
+             if task.get("register") == "recovery"]  # fmt: skip
     assert "delivered.require_lsn" in end["target_lsn"]
 
 
@@ -98,6 +98,7 @@ def said(folder: Path, what: str) -> dict[str, t.Any]:
 def test_a_host_is_new_until_its_setup_is_complete(tmp_path: Path) -> None:
     """The descriptor does not show this, because it is one of the first files on a host."""
     text = (PLAYBOOKS / "tasks" / "host_new.yml").read_text(encoding="utf-8")
+    text = text.replace("{{ host_function | default('member') }}", "member")
     for path in (MARK, DESCRIPTOR):
         assert text.count(path) == 1
         text = text.replace(path, f"{tmp_path}/{{{{ inventory_hostname }}}}-{Path(path).name}")
@@ -183,7 +184,7 @@ def test_a_new_host_is_marked_before_its_first_role(way: str) -> None:
         assert applies(steps[first], new_host=new_host, back={"method": "none"}) is new_host
 
 
-@pytest.mark.parametrize(("name", "new"), [("restore", "restoring.new"), ("rejoin", "rejoined.new")])
+@pytest.mark.parametrize(("name", "new"), [("restore", "restoring.incomplete"), ("rejoin", "rejoined.new")])
 def test_the_marker_is_removed_last_and_only_from_new_hosts(name: str, new: str) -> None:
     every = tasks(name)
     [last] = [task for task in every if includes(task, "host_completed.yml")]

@@ -57,6 +57,7 @@ def play(cluster: real.Cluster, folder: Path, *options: str, **given: str) -> su
             "directory": f"{cluster.folder}/scratch",
             "restore_command": str(real.TOP / "roles/pgbackrest/files/restore_wal.py"),
         },
+        "pgbackrest_repository": {"config": str(cluster.conf)},
         "recovery_window_info": {"bin_dir": str(cluster.bin)},
     }  # fmt: skip
     plays = yaml.safe_load((PLAYBOOKS / "restore_table.yml").read_text())

@@ -20,6 +20,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
+    backups_facts,
     content_manifest,
     scratch,
     scratch_server,
@@ -170,6 +171,7 @@ def catalogue_ahead(fork: Fork) -> None:
     path = scratch.STATE / f"backups/{STANZA}/catalogue.jsonl"
     path.parent.mkdir(parents=True)
     line = {"repo": 1, "verdict": "passed", "label": "20991231-000000F", "type": "full"}
+    line["key_id"] = backups_facts.named_key(Path(fork.place.configuration), 1)
     path.write_text(json.dumps(line) + "\n" + '{"cut off')
 
 

@@ -38,8 +38,9 @@ def member(tmp_path: Path) -> replay.Member:
 @pytest.fixture
 def ended(monkeypatch: pytest.MonkeyPatch) -> t.Callable[..., None]:
     def on(timeline: int, *, started: bool = True) -> None:
-        monkeypatch.setattr(replay, "start", lambda _member, run: started)
-        monkeypatch.setattr(replay, "await_end", lambda _member, timeout, run: None)
+        monkeypatch.setattr(replay, "recover", lambda _member, timeout, run: (started, None))
+        monkeypatch.setattr(replay, "last_commit", lambda _member, run: None)
+        monkeypatch.setattr(replay, "with_hot_standby_again", lambda _member, timeout, run: None)
         monkeypatch.setattr(replay, "timeline", lambda _member, run: timeline)
         monkeypatch.setattr(replay, "read_history", lambda _member, _number: "1\t0/5000148\tbefore LSN 0/6000000\n")
         monkeypatch.setattr(replay, "forget_target", lambda _member, run: ["recovery_target_lsn"] if started else [])

@@ -13,10 +13,18 @@ import typing as t
 import pytest
 import real_cluster as real
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch, verification
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.verified_copy import Order
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, replay, restore
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window, window_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import (
+    asked_window,
+    lost_repository,
+    window_rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.modules import recovery_end
 
@@ -75,7 +83,7 @@ class Site:
 
     def restore(self, request: restore.Request, data: str = "data") -> None:
         member = self.member(data)
-        client = Client(command.run, real.STANZA, self.user, env={"PGBACKREST_PG1_PATH": member.data_dir})
+        client = Client(command.run, real.STANZA, self.user)
         restore.restore(restore.Place.of(vars(member)), request, client, 120, command.run)
 
     def recover(self, kind: str, value: str = "") -> dict[str, t.Any]:
@@ -135,7 +143,10 @@ def test_a_second_restore_finds_the_rows_that_the_first_one_abandoned(site: Site
 
 @pytest.mark.reported("restores-3")
 @pytest.mark.parametrize(("silent", "other"), [(1, 2), (2, 1)])
-def test_one_repository_with_the_target_is_enough(site: Site, silent: int, other: int) -> None:
+def test_one_repository_with_the_target_is_enough(
+    site: Site, silent: int, other: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(lost_repository, "ANSWER_SECONDS", 2.0)
     moment = site.note("early")
     site.note("late")
     site.cluster.archive()
@@ -149,8 +160,48 @@ def test_one_repository_with_the_target_is_enough(site: Site, silent: int, other
         lines[1:1] = [f"repo{silent}-{name}={value}" for name, value in options.items()]
         site.cluster.write(site.cluster.conf, "\n".join(lines))
         found = site.window("time", moment)
+        # The archiver hangs now, so newer WAL needs help.
+        assert (
+            lost_repository.bypass(Client(command.run, real.STANZA, site.user), "\n".join(lines), site.cluster.conf)
+            == 1
+        )
     assert (found["target"]["inside"], found["target"]["repo"]) == (True, other)
     assert [one["repo"] for one in found["unusable"]] == [silent]
+
+
+@pytest.mark.reported("restores-4")
+@pytest.mark.parametrize("in_backup", [False, True])
+def test_wal_of_a_time_with_a_higher_setting_is_replayed(
+    site: Site, in_backup: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """PostgreSQL pauses at such WAL. If the backup is from that time, too, PostgreSQL does not start."""
+    cluster, standby = site.cluster, site.member("standby")
+    cluster.control("data", "restart", f"--log={cluster.folder}/data.log", "--options=-c max_connections=400")
+    site.note("high")
+    label = cluster.backup(1, "incr") if in_backup else site.labels[0]
+    for verb in ("stop", "start"):
+        site.run(["systemctl", verb, "data"])
+    cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
+
+    ended = site.recover("time", site.note("low"))
+    assert "max_connections = 100 is a lower setting" in ended["low_setting"] and "400" in ended["low_setting"]
+    assert site.notes() == "high low"
+    assert cluster.sql("SELECT count(*) FROM pg_settings WHERE pending_restart") == "0"
+    assert cluster.sql("SHOW hot_standby") == "on"
+
+    site.note("new")
+    cluster.archive()
+    monkeypatch.setenv("PGBACKREST_PG1_PATH", standby.data_dir)
+    site.restore(restore.Request("standby", repo=1, set=label, keep=False), "standby")
+    replay.pass_checkpoint(standby, ended["checkpoint_lsn"], timeout=120, run=site.run)
+    cluster.control("standby", "start", f"--log={standby.log_file}", f"--options=-p {standby.port}")
+    server = LocalServer.of(vars(standby), command.run)
+    poll(
+        lambda: server.value("SELECT count(*) FROM public.notes") == "3" or None,
+        timeout=30,
+        interval=0.1,
+        what="it replays",
+    )
 
 
 @pytest.mark.reported("ha-16")
@@ -163,3 +214,34 @@ def test_the_window_of_an_old_timeline_ends_with_its_last_commit(site: Site) -> 
     windows = site.window("default", current=2, timeline=2)["windows"]
     old = [window_rules.parse_time(one["to_time"]) for one in windows if one["timeline"] == 1]
     assert len(old) == 2 and max(old) < ended
+
+
+@pytest.mark.reported("restores-7")
+def test_backups_of_an_earlier_key_are_not_missed_in_the_new_repository(site: Site) -> None:
+    cluster = site.cluster
+    place = scratch.Place(str(cluster.bin), site.user, configuration=str(cluster.conf), state=cluster.folder / "state")
+
+    def catalogued() -> list[str]:
+        checks = verification.verify(Order(real.STANZA, 1, "quick"), place, run=command.run, dry=True)["checks"]
+        return [check["verdict"] for check in checks if check["name"].endswith("what the catalogue says")]
+
+    cluster.take("1-incr")
+    assert catalogued() == ["passed"]
+    # As after a rotation, the number 1 means another folder with another key.
+    (cluster.folder / "repo1").rename(cluster.folder / "earlier")
+    cluster.configure("the passphrase of the next generation", repos=[1])
+    cluster.pgbackrest("stanza-create")
+    cluster.backup(1, "full")
+    assert catalogued() == []
+    cluster.as_owner(*cluster.program(), "adopt")
+    assert catalogued() == ["passed"]
+
+
+@pytest.mark.reported("restores-22")
+def test_a_file_that_a_backup_cannot_read_is_named_with_one_next_step(site: Site) -> None:
+    (site.cluster.folder / "data/of_root").write_text("a note")
+    (site.cluster.folder / "data/of_root").chmod(0)
+    _code, line = site.cluster.take("1-full")
+    [reason] = [check["reason"] for check in line["checks"]]
+    assert "of_root" in reason and "Next:" not in reason and not reason.endswith(".")
+    assert line["verdict"] == "failed" and line["next_step"]

@@ -74,8 +74,8 @@ def test_the_playbook_shows_the_progress_and_ends_with_the_result(play: t.Callab
 
 def test_a_backup_that_did_not_pass_fails_the_playbook_with_the_reasons(play: t.Callable[..., Played]) -> None:
     bad = {"verdict": "failed", "checks": [*LINE["checks"], {"name": "y", "verdict": "failed", "reason": "broken"}]}
-    played = play([(0, ASKED), (0, seen(None, {"label": None, **bad}))])
-    assert played.rc != 0
+    played = play([(0, ASKED), (0, seen(None, {"label": None, "next_step": "repair it", **bad}))])
+    assert played.rc != 0 and "broken. Next: repair it." in played.said
     assert (
         "The backup did not pass all checks (verdict failed): broken." in played.said
         and "all is well;" not in played.said

@@ -131,6 +131,7 @@ class Site:
         keys = {1: FIRST, 2: SECOND}
         old = {number: key for number, key in keys.items() if number < newest}
         environment = jinja2.Environment(trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
+        environment.loader = jinja2.FileSystemLoader(TEMPLATE.parent)
         environment.filters["bool"] = bool
         environment.tests["version"] = version_compare
         peer = "repo" if host == "member" else "member"

@@ -110,6 +110,7 @@ def test_the_newest_good_backup_of_the_catalogue_must_exist() -> None:
         {"repo": 2, "verdict": "passed", "label": "20261127-010000F"},
         {"repo": 1, "verdict": "unknown", "label": None},
     ]
+    assert judge.catalogued(1, entries, set(), "the key after a rotation") is None
     assert judge.catalogued(1, [], {"20261125-010000F"}) is None
     assert judge.catalogued(1, entries, {"20261125-010000F"}).verdict.value == "passed"  # type: ignore[union-attr]
     assert judge.catalogued(2, entries, {"20261125-010000F"}).verdict.value == "failed"  # type: ignore[union-attr]

@@ -116,6 +116,19 @@ def test_the_wait_for_a_recovery_has_a_limit(member: replay.Member) -> None:
         replay.await_end(member, timeout=0.05, run=Host("t"))
 
 
+def test_a_paused_replay_ends_the_wait_at_once(member: replay.Member) -> None:
+    with pytest.raises(UnknownError, match="its replay is paused"):
+        replay.await_end(member, timeout=3600, run=Host("t", "paused"))
+
+
+def test_a_refused_login_ends_the_wait_at_once(member: replay.Member) -> None:
+    def refuses(*_given: object, **_more: object) -> t.NoReturn:
+        raise CommandFailed("psql", stderr="FATAL:  database locale is incompatible with operating system")
+
+    with pytest.raises(UnknownError, match="refuses the login: database locale is incompatible"):
+        replay.await_end(member, timeout=3600, run=refuses)
+
+
 def test_the_history_is_read_from_the_member(member: replay.Member) -> None:
     with pytest.raises(UnknownError, match=r"0000001A\.history"):
         replay.read_history(member, 26)

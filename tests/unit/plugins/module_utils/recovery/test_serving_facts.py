@@ -50,6 +50,7 @@ def test_a_member_names_what_wal_does_not_carry() -> None:
                 "version 1.0 of the sort order of collation aged",
             ],
             "unlogged": ['shop.public."Carts"'],
+            "unlogged_all": ['shop.public."Carts"', "shop.public.bare"],
             "unread": ["closed"],
         }
         assert serving_facts.silent_repositories(member, cluster.conf, run=run) == []

@@ -1,0 +1,52 @@
+---
+# Included on the observer before a restore stops the members. Needs: cluster, restore, repository, member_is_new. Sets: repository_host,
+# announced. Registers: window, promised.
+- name: restore_promised | Store in a variable whether the repository host can be used
+  ansible.builtin.set_fact:
+    repository_host: "{{ 'silent' if restore.without_repository or host.descriptor.stat is not defined else 'new' if host.new_host else 'ready' }}"
+  vars:
+    host: "{{ hostvars[repository] }}"
+
+- name: restore_promised | Check that the recovery window includes the restore target
+  ansible.builtin.include_tasks: target_judged.yml
+  vars:
+    # In check mode, a new member cannot read the repositories yet.
+    asked: "{{ repository if member_is_new and ansible_check_mode else restore.member }}"
+  when: repository_host == 'ready' or not (member_is_new and ansible_check_mode)
+
+- name: restore_promised | Check that the WAL of pg_receivewal can be copied
+  fraiseql.resilience.received_wal:
+    state: measured
+    timeline: "{{ window.target.timeline }}"
+    lsn: "{{ window.target.end_lsn }}"
+  delegate_to: "{{ repository }}"
+  register: receivable
+  when: restore.type == 'default' and repository_host == 'ready' and resilience_accept_loss | default('') == ''
+
+- name: restore_promised | Check that pg_receivewal can start with a new directory
+  fraiseql.resilience.received_wal:
+    state: set_aside
+  delegate_to: "{{ repository }}"
+  check_mode: true
+  changed_when: false
+  when: repository_host == 'ready'
+
+- name: restore_promised | Read which tables are unlogged
+  ansible.builtin.include_tasks: serving_read.yml
+  vars:
+    serving_members: "{{ (cluster.members | selectattr('name', 'in', restore.members) | selectattr('standing', 'in', ['primary', 'standby']))[:1] }}"
+
+- name: restore_promised | Store the unlogged tables in a variable
+  ansible.builtin.set_fact:
+    announced: "{{ serving.results | default([]) | first | default({}) }}"
+
+- name: restore_promised | Check that the restore loses nothing that its plan does not name
+  fraiseql.resilience.restore_promise_info:
+    cluster: "{{ cluster }}"
+    restore: "{{ restore }}"
+    window: "{{ window | default({}) }}"
+    received: "{{ receivable }}"
+    serving: "{{ announced }}"
+    repository_host: "{{ repository_host }}"
+    accept_loss: "{{ resilience_accept_loss | default(omit) }}"
+  register: promised

@@ -1,0 +1,158 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a restore can promise before it stops the members, and whether it has kept that promise. Pure."""
+
+from __future__ import annotations
+
+import re
+import typing as t
+from dataclasses import dataclass
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time, target_time
+
+Result = t.Mapping[str, t.Any]
+#: The repository host is set up; or it is empty; or it does not answer.
+READY, NEW, SILENT = "ready", "new", "silent"
+
+
+@dataclass(frozen=True)
+class Before:
+    """Results of the modules cluster_info, restore_plan_info, recovery_window_info, received_wal and serving_info.
+
+    A result is empty if its module could not run.
+    """
+
+    cluster: Result
+    restore: Result
+    window: Result
+    received: Result
+    serving: Result
+    repository_host: str
+    accept_loss: str
+
+
+def promise(before: Before) -> dict[str, t.Any]:
+    """Return the repositories that the members must leave out, and what the plan must announce.
+
+    :raises RefusedError: the newest state is wanted, and it may lack acknowledged commits.
+    """
+    if before.restore["type"] == "default" and not before.accept_loss:
+        _demand_newest(before)
+    unusable = {one["repo"]: one["reason"] for one in before.window.get("unusable", [])}
+    if before.restore["without_repository"]:
+        unusable[1] = "repository 1 is lost with its region"
+    notes = list(_of_content(before.serving))
+    if before.repository_host == NEW:
+        notes.append("the repository host is new, so commits that had not reached the object store cannot be restored")
+    notes += [
+        f"{reason}; the members stop archiving to it until the playbook rejoin finds it healthy"
+        for repo, reason in unusable.items()
+        if (repo, before.repository_host) != (1, NEW)
+    ]
+    return {"left_out": sorted(unusable), "notes": notes}
+
+
+def _demand_newest(before: Before) -> None:
+    if before.repository_host == SILENT:
+        raise RefusedError(
+            "the repository host does not answer, and it may hold acknowledged commits that the object store lacks",
+            next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
+            next_variables={"resilience_accept_loss": "the repository host does not answer"},
+        )
+    if before.cluster["primary"] or before.restore["timeline"] or not before.window:
+        return
+    timeline = before.window["target"]["timeline"]
+    end = lsn_number(before.received.get("end_lsn") or before.window["target"]["end_lsn"])
+    ahead = [
+        member["name"]
+        for member in before.cluster["members"]
+        if member["standing"] == "standby"
+        and (member["timeline"] or timeline, lsn_number(member["written_lsn"] or "0/0")) > (timeline, end)
+    ]
+    if ahead:
+        raise RefusedError(
+            f"a restore would lose commits: the WAL of {' and '.join(ahead)} is newer than that of the repositories"
+            " and pg_receivewal",
+            next_step="promote a standby with the playbook failover, or accept the loss with"
+            " -e resilience_accept_loss=<reason>",
+            next_playbook="failover",
+        )
+
+
+def _of_content(serving: Result) -> t.Iterator[str]:
+    if "unlogged_all" not in serving:
+        yield "no member can list the unlogged tables; each of them comes back empty"
+    elif serving["unlogged_all"]:
+        yield f"these unlogged tables come back empty: {', '.join(serving['unlogged_all'])}"
+    if serving.get("unread"):
+        yield f"these databases cannot be searched for unlogged tables: {', '.join(serving['unread'])}"
+
+
+def kept(before: Before, recovery: Result, serving: Result) -> list[Check]:
+    """Compare the promise with the restored member.
+
+    :param recovery: the result of the module recovery_end.
+    :param serving: the result of the module serving_info on the restored member.
+    """
+    return [_reached(before, recovery), *_content(before.serving, serving)]
+
+
+def _reached(before: Before, recovery: Result) -> Check:
+    """The archive's content was the first reading. PostgreSQL's history file is the second."""
+    name, kind, target = "target_was_reached", before.restore["type"], before.restore["target"]
+    if "ended_at" not in recovery:
+        return Check(name, Verdict.FAILED, "no recovery took place")
+    lsn, reason = recovery["ended_at"]["lsn"], recovery["ended_at"]["reason"]
+    said = f"recovery ended at {lsn} on timeline {recovery['ended_at']['parent']}: {reason}"
+    if kind == "default":
+        last = before.window["target"]["last_record"]
+        if last is None:
+            return Check(name, Verdict.UNKNOWN, f"{said}; the last archived record could not be read")
+        well, said = lsn_number(lsn) > lsn_number(last), f"{said}; the last archived record was at {last}"
+    elif kind == "time":
+        last = recovery["last_commit"]
+        well = _stopped_at(reason) >= parse_time(target) >= (last or 0)
+        said += f"; the last replayed commit is of {target_time(last)}" if last else ""
+    else:
+        well = re.fullmatch(_reason(kind, target), reason) is not None
+    return Check(name, Verdict.PASSED if well else Verdict.FAILED, said)
+
+
+def _stopped_at(reason: str) -> float:
+    """The time of the first commit that recovery left out; 0 if it ended for another reason."""
+    try:
+        return parse_time(reason.removeprefix("before "))
+    except InputError:
+        return 0
+
+
+def _reason(kind: str, target: str) -> str:
+    """PostgreSQL's words for the end at such a target. Source: ``getRecoveryStopReason`` in PostgreSQL's code."""
+    if kind == "xid":
+        return f"(before|after) transaction {int(target) % 2**32}"
+    named = f'at restore point "{re.escape(target)}"'
+    return {"lsn": r"(before|after) LSN \S+", "immediate": "reached consistency", "name": named}[kind]
+
+
+def _content(announced: Result, found: Result) -> t.Iterator[Check]:
+    name = "unlogged_tables_were_announced"
+    if "unlogged_all" not in found:
+        yield Check(name, Verdict.UNKNOWN, f"the restored databases could not be read: {found.get('msg')}")
+        return
+    news = {
+        key: [one for one in found[key] if one not in announced.get(key, [])]
+        for key in ("unlogged_all", "unread", "lacks")
+    }
+    said = "; ".join(_of_content(found)) or "the databases have no unlogged tables"
+    if news["unlogged_all"] or news["unread"]:
+        yield Check(
+            name, Verdict.UNKNOWN, f"{said}; the plan did not name {', '.join(news['unlogged_all'] + news['unread'])}"
+        )
+    else:
+        yield Check(name, Verdict.PASSED, said)
+    if news["lacks"]:
+        yield Check("databases_can_be_used", Verdict.FAILED, f"{found['name']} lacks {', '.join(news['lacks'])}")

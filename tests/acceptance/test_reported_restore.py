@@ -1,0 +1,119 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Restores on a lab, in situations from public bug reports."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import typing as t
+from pathlib import Path
+
+import pytest
+from lab_hosts import Lab, Played, eventually
+
+SECONDS = 900
+NOTES = "SELECT string_agg(note, ' ' ORDER BY id) FROM notes"
+
+
+def noted(lab: Lab, note: str) -> str:
+    """Commit a row. Returns a time after it."""
+    primary = lab.primary
+    lab.sql(
+        primary,
+        f"CREATE TABLE IF NOT EXISTS notes (id serial, note text); INSERT INTO notes VALUES (DEFAULT, '{note}')",
+    )
+    return lab.value(primary, "SELECT clock_timestamp()")
+
+
+def passed(lab: Lab, playbook: str, evidence: Path, *options: str, **variables: t.Any) -> Played:
+    played = lab.play(playbook, evidence, *options, seconds=SECONDS, **variables)
+    (evidence / f"{playbook}.log").write_text(played.said)
+    assert played.rc == 0, played.said[-4000:]
+    return played
+
+
+def everywhere(lab: Lab, notes: str) -> bool:
+    return eventually(lambda: all(lab.value(member, NOTES) == notes for member in lab.members), seconds=60)
+
+
+def of_lab(lab: Lab) -> str:
+    return f"--extra-vars=@{lab.directory}/lab_vars.json"
+
+
+@pytest.mark.reported("restores-3")
+@pytest.mark.reported("restores-4")
+def test_a_restore_needs_neither_the_object_store_nor_todays_settings(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, primary = fresh_lab, fresh_lab.primary
+    standbys = lab.standbys
+    for statement, order in (
+        ("SET max_connections = 400", [*standbys, primary]),
+        ("RESET max_connections", [primary, *standbys]),
+    ):
+        for member in order:
+            lab.sql(member, f"ALTER SYSTEM {statement}")
+            lab.said(member, "systemctl restart 'postgresql@*'")
+        moment = noted(lab, statement.split()[0])
+    lab.sql(primary, "DELETE FROM notes; CREATE UNLOGGED TABLE later ()")
+    with lab.frozen("store-b"):
+        said = passed(lab, "restore", tmp_path, restore_type="time", restore_target=moment).said
+    assert "repository 2 gave no answer" in said and "along timeline 1" in said
+    assert "max_connections = 200 is a lower setting" in said
+    assert "these unlogged tables come back empty: postgres.public.later" in said
+    assert everywhere(lab, "SET RESET")
+    assert {lab.value(member, "SELECT count(*) FROM pg_settings WHERE pending_restart") for member in lab.members} == {
+        "0"
+    }
+
+    passed(lab, "rejoin", tmp_path)
+    assert not any("# lost" in lab.said(member, "cat /etc/pgbackrest.conf") for member in lab.members)
+
+
+@pytest.mark.reported("restores-2")
+def test_a_second_restore_goes_to_the_history_of_its_time(fresh_lab: Lab, tmp_path: Path) -> None:
+    """The first restore has no repository host, and the second one no gateway."""
+    lab = fresh_lab
+    early, wanted = noted(lab, "early"), noted(lab, "wanted")
+    lab.sql(lab.primary, "DELETE FROM notes")
+    lab.said(lab.primary, "cd / && runuser -u postgres -- pgbackrest --stanza=lab check")
+    with lab.frozen("repo-a"):
+        passed(lab, "restore", tmp_path, restore_type="time", restore_target=early)
+    assert everywhere(lab, "early")
+    passed(lab, "rejoin", tmp_path)
+
+    lab.said("observer", "systemctl stop pgbouncer")
+    second = lab.play("restore", tmp_path, seconds=SECONDS, restore_type="time", restore_target=wanted)
+    assert "timeline 1 has the history that was current then" in second.said
+    assert second.rc != 0 and "restored and backed up, but clients cannot reach it" in second.said, second.said[-4000:]
+    assert everywhere(lab, "early wanted")
+
+
+@pytest.mark.reported("restores-5")
+def test_the_object_store_and_the_inventory_are_enough(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    noted(lab, "kept")
+    passed(lab, "drill", tmp_path, of_lab(lab), scenario="members_lost", drill_lost="everything")
+    [report] = tmp_path.glob("*-drill-*/report.json")
+    assert json.loads(report.read_text())["verdict"] == "passed"
+    assert everywhere(lab, "kept")
+    assert "full backup" in lab.said("repo-a", "cd / && runuser -u postgres -- pgbackrest --repo=1 info")
+
+
+@pytest.mark.reported("restores-5")
+def test_site_creates_no_cluster_beside_the_backups_of_the_object_store(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    for hosts, holders in (
+        (lab.members, "the repository and the object store have"),
+        (["repo-a"], "but the object store has"),
+    ):
+        for host in hosts:
+            subprocess.run(lab.podman(host, "rm", "--force", "--time=0", "--volumes"), check=True, capture_output=True)
+        passed(lab, "lab_up", tmp_path, of_lab(lab))
+        refused = lab.play("site", tmp_path, seconds=SECONDS)
+        assert f"{holders} backups of stanza lab" in refused.said, refused.said[-4000:]
+        assert "fraiseql.resilience.restore" in refused.said
+    with lab.frozen("store-b"):
+        silent = lab.play("site", tmp_path, seconds=SECONDS)
+    assert "it is unknown whether it has backups" in silent.said, silent.said[-4000:]
+    assert [lab.said(member, "find /var/lib/postgresql -name pg_control") for member in lab.members] == ["", "", ""]

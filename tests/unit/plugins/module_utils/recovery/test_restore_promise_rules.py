@@ -1,0 +1,90 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A restore is refused before it loses commits, and its verdict covers its target and the user's tables."""
+
+from __future__ import annotations
+
+import dataclasses
+import typing as t
+
+import pytest
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore_promise_rules as rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time
+
+SERVING = {"name": "pg-a1", "unlogged_all": ["shop.public.carts"], "unread": [], "lacks": []}
+NEWEST = {"type": "default", "target": "", "timeline": None, "without_repository": False}
+WINDOW = {
+    "target": {"timeline": 2, "last_record": "0/4000100", "end_lsn": "0/5000000"},
+    "unusable": [],
+}
+BEFORE = rules.Before({"primary": None, "members": []}, NEWEST, WINDOW, {}, SERVING, rules.READY, "")
+TIME = "2026-11-23 09:41:00+00"
+
+
+def changed(**changes: t.Any) -> rules.Before:
+    return dataclasses.replace(BEFORE, **changes)
+
+
+def test_the_newest_state_needs_the_repository_host_or_an_accepted_loss() -> None:
+    silent = changed(repository_host=rules.SILENT, window=WINDOW | {"unusable": [{"repo": 1, "reason": "no answer"}]})
+    with pytest.raises(RefusedError, match="may hold acknowledged commits"):
+        rules.promise(silent)
+    for allowed in ({"accept_loss": "fire"}, {"restore": NEWEST | {"type": "time"}}):
+        assert rules.promise(dataclasses.replace(silent, **allowed))["left_out"] == [1]
+
+
+def test_a_standby_with_newer_wal_is_not_replaced() -> None:
+    standby = {"name": "pg-a2", "standing": "standby", "timeline": None, "written_lsn": "0/5000200"}
+    cluster = {"primary": None, "members": [standby]}
+    with pytest.raises(RefusedError, match="the WAL of pg-a2 is newer"):
+        rules.promise(changed(cluster=cluster))
+    assert rules.promise(changed(cluster=cluster, received={"end_lsn": "0/5000200"}))["left_out"] == []
+
+
+def test_the_plan_names_what_does_not_come_back() -> None:
+    tables, commits = rules.promise(changed(repository_host=rules.NEW))["notes"]
+    assert "shop.public.carts" in tables and "had not reached the object store" in commits
+
+
+@pytest.mark.parametrize(
+    ("kind", "target", "lsn", "reason", "last", "verdict"),
+    [
+        ("default", "", "0/5000000", "no recovery target specified", 0, "passed"),
+        ("default", "", "0/4000000", "no recovery target specified", 0, "failed"),
+        ("time", TIME, "0/1", "before 2026-11-23 10:41:00.5+01", -1, "passed"),
+        ("time", TIME, "0/1", "before 2026-11-23 09:40:59+00", -2, "failed"),
+        ("time", TIME, "0/1", "before 2026-11-23 09:41:02+00", 1, "failed"),
+        # A promotion by hand: PostgreSQL names the target's kind, but has no commit.
+        ("time", TIME, "0/1", "before 2000-01-01 00:00:00+00", -1, "failed"),
+        ("xid", str(2**32 + 7), "0/1", "before transaction 7", 0, "passed"),
+        ("xid", "7", "0/1", "before transaction 0", 0, "failed"),
+        ("name", "a.b", "0/1", 'at restore point "a.b"', 0, "passed"),
+        ("name", "a.b", "0/1", 'at restore point ""', 0, "failed"),
+        ("lsn", "0/1", "0/1", "after LSN 0/1", 0, "passed"),
+        ("immediate", "", "0/1", "reached consistency", 0, "passed"),
+    ],
+)
+def test_the_end_of_the_recovery_is_compared_with_the_target(
+    kind: str, target: str, lsn: str, reason: str, last: int, verdict: str
+) -> None:
+    recovery = {"ended_at": {"lsn": lsn, "parent": 2, "reason": reason}, "last_commit": parse_time(TIME) + last}
+    before = changed(restore=NEWEST | {"type": kind, "target": target})
+    assert rules.kept(before, recovery, SERVING)[0].verdict.value == verdict
+
+
+@pytest.mark.parametrize(
+    ("announced", "found", "verdicts"),
+    [
+        (SERVING, SERVING, ["passed"]),
+        ({}, SERVING, ["unknown"]),
+        ({}, SERVING | {"unlogged_all": []}, ["passed"]),
+        (SERVING, SERVING | {"unread": ["shop"]}, ["unknown"]),
+        (SERVING, {"msg": "no answer"}, ["unknown"]),
+        (SERVING, SERVING | {"lacks": ["the library hstore"]}, ["passed", "failed"]),
+    ],
+)
+def test_only_announced_losses_pass(announced: rules.Result, found: rules.Result, verdicts: list[str]) -> None:
+    assert [check.verdict.value for check in rules.kept(changed(serving=announced), {}, found)[1:]] == verdicts
