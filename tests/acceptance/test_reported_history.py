@@ -87,6 +87,7 @@ def test_a_cold_start_needs_no_person(fresh_lab: Lab, off: tuple[str, ...]) -> N
 def test_a_standby_is_not_built_from_the_backup_of_an_abandoned_timeline(fresh_lab: Lab, tmp_path: Path) -> None:
     lab, primary = fresh_lab, fresh_lab.primary
     lab.sql("pg-b1", "SELECT pg_promote()")
+    lab.sql("pg-b1", "CHECKPOINT")
     lab.sql("pg-b1", "CREATE TABLE mistaken AS SELECT generate_series(1, 7) AS n")
     lab.said("pg-b1", "cd / && runuser -u postgres -- pgbackrest --stanza=lab --repo=2 --type=full --start-fast backup")
     lab.said("pg-b1", f"systemctl stop {UNIT}")
