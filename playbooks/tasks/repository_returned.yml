@@ -1,5 +1,5 @@
 ---
-# Included on the observer after a rejoin. Needs: cluster. Registers: repositories, cluster, repaired.
+# Included on the observer after a rejoin. Needs: cluster, history_unasked. Registers: repositories, cluster, repaired.
 - name: repository_returned | Copy missing WAL to an object store that a restore has left out
   fraiseql.resilience.pgbackrest_repository:
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
@@ -27,8 +27,11 @@
 
 - name: repository_returned | Check whether pg_receivewal streams
   fraiseql.resilience.cluster_info:
-    healthy_within: "{{ resilience_rejoin_patience_seconds | default(20) }}"
+    healthy_within: "{{ resilience_rejoin_patience_seconds | default(20) if compared else 0 }}"
     counted: [receiver_away, no_primary]
+  vars: &compared
+    # A host that did not answer before may have a newer history.
+    compared: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) | difference(history_unasked) | length > 0 }}"
   register: cluster
   when: not ansible_check_mode
 
@@ -40,6 +43,5 @@
   # If the repository host is lost, the next run repairs pg_receivewal.
   ignore_unreachable: true
   register: repaired
-  when: >-
-    not ansible_check_mode and 'resilience_repositories_' ~ resilience_cluster in groups
-    and cluster.hazards | selectattr('code', '==', 'receiver_away') | length > 0
+  vars: *compared
+  when: not ansible_check_mode and compared and cluster.hazards | selectattr('code', '==', 'receiver_away') | length > 0

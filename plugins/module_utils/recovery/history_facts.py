@@ -30,6 +30,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 CONFIGURATION = "/etc/pgbackrest.conf"
 #: Seconds that a repository has for each answer.
 REPOSITORY_SECONDS = 8.0
+#: A busy host extends that time. A connection that stays silent must not use it.
+IO_TIMEOUT = "--io-timeout=6"
 #: In an archive, a history file, or a folder of segments. Both begin with their timeline.
 OF_TIMELINE = re.compile(r"([0-9A-F]{8})(?:\.history|[0-9A-F]{8})")
 #: The playbook failover writes these files. Their names end with the timeline.
@@ -74,7 +76,7 @@ def each_repository(ask: t.Callable[[int], T]) -> dict[int, T | None]:
 
 
 def client_of(member: t.Mapping[str, t.Any], run: Runner) -> Client:
-    return Client(run, member["stanza"], user=member["os_user"], timeout=REPOSITORY_SECONDS)
+    return Client(run, member["stanza"], user=member["os_user"], options=(IO_TIMEOUT,), timeout=REPOSITORY_SECONDS)
 
 
 def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
