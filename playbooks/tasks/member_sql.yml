@@ -3,6 +3,7 @@
 # member, statement. May have: reads, if the statement changes nothing. Then it also runs in check mode, and is retried. Registers:
 # member_sql. The statement finds no functions in the schema public: in a cluster that began with PostgreSQL 14 or older, every role can
 # create some there. In a quoted name, a backslash is never an escape.
+# May also have: routine, if PostgreSQL soon does the same by itself. Then the statement is not a change.
 - name: member_sql | Run an SQL statement on the member
   ansible.builtin.command:
     argv:
@@ -27,5 +28,5 @@
   until: member_sql is not failed or not reads | default(false)
   retries: 3
   delay: 1
-  changed_when: not reads | default(false)
+  changed_when: not reads | default(false) and not routine | default(false)
   check_mode: "{{ ansible_check_mode and not reads | default(false) }}"

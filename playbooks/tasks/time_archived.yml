@@ -7,6 +7,7 @@
   ansible.builtin.include_tasks: member_sql.yml
   vars:
     member: "{{ cluster.primary }}"
+    routine: true
     statement: BEGIN; SELECT pg_current_xact_id(); COMMIT; SELECT pg_walfile_name(pg_switch_wal() - 1)
     # An empty transaction changes no data.
     reads: true
