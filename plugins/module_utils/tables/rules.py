@@ -184,7 +184,7 @@ def demand_safe_owner(
         raise RefusedError(
             f"the temporary copy names the superuser {owner} as the owner of {table}. This may be wrong, because"
             f" {owner} owns no other table in schema {table.schema}",
-            next_step=f"if {owner} really owned the table, add -e resilience_table_owner={owner}. Otherwise, name the"
+            next_step=f"if {owner} really owned the table, name it in resilience_table_owner. Otherwise, name the"
             " real owner there",
             next_variables={"resilience_table_owner": owner},
         )
@@ -200,8 +200,7 @@ def demand_safe_owner(
         raise RefusedError(
             f"the table cannot be restored with the rights of role {owner}. Role {facts['replacer']} owns schema"
             f" {table.schema}, and could add code to the new table that then runs with the rights of {owner}",
-            next_step=f"restore the table with the rights of {facts['replacer']}: -e"
-            f" resilience_table_owner={facts['replacer']}",
+            next_step=f"restore the table with the rights of {facts['replacer']} (resilience_table_owner)",
             next_variables={"resilience_table_owner": facts["replacer"]},
         )
     if not facts["may_create"]:
