@@ -87,7 +87,7 @@
           vars:
             required_phases: [t4, t9, t10, t11]
             more_checks:
-              - name: table_is_back
+              - name: rows_compared
                 verdict: "{{ 'passed' if drill_table.stdout | trim == '10000' else 'failed' }}"
                 reason: "{{ drill_table.stdout | trim }} of 10000 archived rows are there with their content"
             not_tested:

@@ -213,7 +213,9 @@ def _own_checks(about: Circumstances, given: t.Mapping[str, t.Any], timeline: Ch
     """Checks of the evidence itself."""
     if not given.get("checks"):
         yield Check("something_was_checked", Verdict.UNKNOWN, "the operation reported no check, so nothing is proven")
-    if about.operation == "drill" and (given.get("rpo") or {}).get("transactions") is None:
+    # A drill that destroys the observer has no ledger, and compares rows of its own.
+    compared = any(check["name"] == "rows_compared" for check in given.get("checks") or ())
+    if about.operation == "drill" and (given.get("rpo") or {}).get("transactions") is None and not compared:
         reason = "the acknowledged rows were not compared with the database after the recovery"
         yield Check("rows_compared", Verdict.UNKNOWN, reason)
     if timeline.problems:

@@ -150,6 +150,11 @@ def test_a_verdict_that_agrees_is_accepted() -> None:
     report.check_given({"checks": [PASSED, FAILED], "verdict": "failed"})
 
 
+def test_a_drill_without_a_ledger_may_compare_rows_of_its_own(about: Circumstances, bundle: Bundle) -> None:
+    found = assemble(about, bundle, {"checks": [{**PASSED, "name": "rows_compared"}]})
+    assert [check["verdict"] for check in found["checks"] if check["name"] == "rows_compared"] == ["passed"]
+
+
 def test_a_drill_that_compared_no_rows_is_unknown(about: Circumstances, bundle: Bundle) -> None:
     found = assemble(about, bundle, {"checks": [PASSED]})
     assert found["verdict"] == "unknown"
