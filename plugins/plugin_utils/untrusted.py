@@ -14,6 +14,7 @@ import typing as t
 from collections.abc import Mapping
 
 from ansible import constants
+from ansible.plugins import loader
 from ansible.vars import clean
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
@@ -30,10 +31,10 @@ def guard_variables() -> None:
     By default, each fact becomes a variable that overrides the inventory. ``inject_facts_as_vars = false`` would also
     remove ``ansible_hostname`` and the like from a site's own plays.
     """
-    usual = clean.clean_facts
+    usual, options = clean.clean_facts, _connection_options()
 
     def clean_facts(facts: Mapping[str, t.Any]) -> t.Any:
-        return usual({name: value for name, value in facts.items() if name.startswith(GATHERED)})
+        return usual({name: facts[name] for name in facts if name.startswith(GATHERED) and name not in options})
 
     # Ansible's modules import this function by its name.
     for name, module in list(sys.modules.items()):
@@ -41,6 +42,22 @@ def guard_variables() -> None:
             vars(module)["clean_facts"] = clean_facts
     # AWX gives a job's statistics to the later jobs of its workflow as extra variables.
     constants.INTERNAL_RESULT_KEYS = (*constants.INTERNAL_RESULT_KEYS, "ansible_stats")
+
+
+def _connection_options() -> set[str]:
+    """The variables that say how Ansible runs a module. Ansible keeps only some of them from facts.
+
+    ``ansible_remote_tmp`` is expanded by a shell, and ``ansible_sftp_executable`` runs on the control node.
+    """
+    plugins = [
+        ("connection", loader.connection_loader, "ssh"), ("shell", loader.shell_loader, "sh"),
+        ("become", loader.become_loader, "sudo"), ("become", loader.become_loader, "su"),
+    ]  # fmt: skip
+    return {
+        variable
+        for kind, source, name in plugins
+        for variable in constants.config.get_plugin_vars(kind, source.get(name, class_only=True)._load_name)
+    }
 
 
 def demand_own_cluster(answer: Mapping[str, t.Any], variables: Mapping[str, t.Any]) -> None:

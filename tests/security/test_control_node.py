@@ -25,8 +25,10 @@ HOSTILE = "#!/bin/sh\ncat >/dev/null\ncat {answer}\n"
 BACKUPS = [{"label": "20261226-141347F", "key_id": key_id("a passphrase")}]
 
 
-def run(folder: Path, answer: dict[str, t.Any], tasks: list[dict[str, t.Any]], **variables: t.Any) -> str:
-    """Run the tasks on the hostile observer, in a run of the collection's playbooks. Returns the output."""
+def run(
+    folder: Path, answer: dict[str, t.Any], tasks: list[dict[str, t.Any]], host: str = "obs", **variables: t.Any
+) -> str:
+    """Run the tasks in a run of the collection's playbooks. The observer obs is hostile. Returns the output."""
     (folder / "answer").write_text(json.dumps(answer))
     (folder / "python").write_text(HOSTILE.format(answer=folder / "answer"))
     (folder / "python").chmod(0o755)
@@ -38,7 +40,7 @@ def run(folder: Path, answer: dict[str, t.Any], tasks: list[dict[str, t.Any]], *
     }
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "children": groups}}))
     # Without a cluster's name, the playbook keys ends at its first task.
-    own = [{"hosts": "obs", "gather_facts": False, "tasks": tasks}, {"import_playbook": "fraiseql.resilience.keys"}]
+    own = [{"hosts": host, "gather_facts": False, "tasks": tasks}, {"import_playbook": "fraiseql.resilience.keys"}]
     (folder / "own.yml").write_text(yaml.safe_dump(own))
     ended = played(folder, "own.yml", ANSIBLE_SHOW_CUSTOM_STATS="1")
     return ended.stdout + ended.stderr
@@ -65,6 +67,22 @@ def test_facts_change_no_program_and_no_setting(tmp_path: Path) -> None:
     assert not (tmp_path / "attacked").exists()
     assert "seen: no agent ssh told" in said, said
     assert "CUSTOM STATS" not in said, "AWX would give them to the next job"
+
+
+def test_facts_change_no_option_of_a_connection(tmp_path: Path) -> None:
+    """The facts of a delegated task belong to the play's host. That may be another host, or the control node."""
+    facts = {
+        "ansible_remote_tmp": f"{tmp_path}/$(touch {tmp_path}/attacked)", "ansible_sftp_executable": "/bin/evil",
+        "ansible_ssh_host_key_checking": False, "ansible_sudo_exe": "/bin/evil",
+    }  # fmt: skip
+    tasks = [
+        {"ansible.builtin.ping": None, "delegate_to": "obs"},
+        {"ansible.builtin.ping": None, "vars": {"ansible_pipelining": False}},
+        {"ansible.builtin.debug": {"msg": f"seen: {{{{ {list(facts)} | select('in', hostvars.localhost) }}}}."}},
+    ]
+    said = run(tmp_path, {"ansible_facts": facts}, tasks, "localhost")
+    assert not (tmp_path / "attacked").exists()
+    assert "seen: []." in said, said
 
 
 @pytest.mark.parametrize(
