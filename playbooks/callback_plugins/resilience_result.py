@@ -107,7 +107,8 @@ class CallbackModule(CallbackBase):
 def _judge(result: t.Any, *, failed: bool) -> None:
     # In a loop, each item has reported its own failure.
     failed = failed and not (result.task.loop and "results" in result.result)
-    judged = bool(result.task.changed_when)
+    # Any other condition repeats what a module has reported, or was not evaluated because the host was lost.
+    judged = result.task.changed_when == [False] or (bool(result.task.changed_when) and "cmd" in result.result)
     if not result.task_fields.get("check_mode", result.task.check_mode) and changes.may_have_changed(
         result.task.action, result.result, failed=failed, judged=judged
     ):

@@ -27,7 +27,7 @@ def may_have_changed(action: str, result: Mapping[str, t.Any], *, failed: bool, 
     """Whether a task, or one item of its loop, may have changed something.
 
     :param failed: the task failed, or lost its host.
-    :param judged: the task has ``changed_when``, which also holds after a failure.
+    :param judged: the task has a ``changed_when`` that also holds after this failure.
     """
     name = action.rpartition(".")[2]
     if name in HARMLESS:

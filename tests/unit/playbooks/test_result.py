@@ -102,6 +102,8 @@ def says_unchanged(folder: Path, tasks: list[dict[str, t.Any]], *options: str, *
         pytest.param([{**REFUSE, "when": "inventory_hostname == 'a'"}, WRITE], (), False, id="other host goes on"),
         pytest.param([{"block": [REFUSE], "always": [WRITE]}], (), False, id="after the error"),
         pytest.param([HALF_DONE], (), False, id="half done"),
+        pytest.param([{**HALF_DONE, "register": "it", "changed_when": "it is changed"}], (), False, id="its own word"),
+        pytest.param([{"ansible.builtin.command": "false", "changed_when": False}], (), True, id="only reads"),
     ],
 )
 def test_nothing_was_changed_is_true_of_the_whole_run(
