@@ -136,7 +136,25 @@ def _searched(target: Target, timeline: int, held: Holdings, wal: Wal) -> Answer
     _demand_one(target, timeline, list(found.values()))
     [((_writer, lsn), number)] = found.items()
     answer = _along(Target("lsn", lsn_text(lsn)), number, held, wal)
+    if target.type == "name" and answer.set:
+        _demand_first(target, lsn, answer, held, wal)
     return replace(answer, reason=f"{target} is at {lsn_text(lsn)}, and {answer.reason}")
+
+
+def _demand_first(target: Target, lsn: int, answer: Answer, held: Holdings, wal: Wal) -> None:
+    """A recovery ends at the first restore point with the name, and the search has found one of the last."""
+    [begin] = [backup.stop_lsn for backup in held.backups if backup.label == answer.set]
+    replayed = range(held.chain.segment_of(begin), held.chain.segment_of(lsn) + 1)
+    segments = [one for one in _segments(answer.timeline or 0, held) if one[1] in replayed]
+    points = sorted({lsn, *(place for _timeline, place in wal.places(target, segments) if place >= begin)})
+    if len(points) > 1:
+        raise InputError(
+            f"the restore point {target.value} exists {len(points)} times after backup {answer.set}, and a recovery"
+            " would end at the first one",
+            possible=", ".join(map(lsn_text, points)),
+            next_step="restore to the LSN of the restore point that you mean. The last LSN is the newest",
+            next_variables={"resilience_restore_type": "lsn", "resilience_restore_target": "<LSN>"},
+        )
 
 
 def _segments(number: int, held: Holdings) -> t.Iterator[tuple[int, int]]:

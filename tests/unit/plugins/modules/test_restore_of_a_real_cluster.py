@@ -141,6 +141,20 @@ def test_a_second_restore_finds_the_rows_that_the_first_one_abandoned(site: Site
     assert site.notes() == "early between"
 
 
+def test_a_restore_point_that_exists_twice_after_its_backup_is_refused(site: Site) -> None:
+    point = "SELECT pg_create_restore_point('deploy')"
+    site.cluster.sql(point)
+    site.cluster.archive()
+    site.cluster.sql(point)
+    with pytest.raises(InputError, match="exists 2 times") as caught:
+        site.window("name", "deploy")
+    assert (caught.value.next_variables or {})["resilience_restore_type"] == "lsn"
+
+    label = site.cluster.backup(1, "incr")
+    site.cluster.sql(point)
+    assert site.window("name", "deploy")["target"]["set"] == label
+
+
 @pytest.mark.reported("restores-3")
 @pytest.mark.parametrize(("silent", "other"), [(1, 2), (2, 1)])
 def test_one_repository_with_the_target_is_enough(
