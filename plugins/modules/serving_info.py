@@ -62,6 +62,11 @@ unlogged_all:
   returned: success
   type: list
   elements: str
+invalid:
+  description: The databases that a C(DROP DATABASE) has destroyed without its commit.
+  returned: success
+  type: list
+  elements: str
 unread:
   description: The databases that could not be read.
   returned: success

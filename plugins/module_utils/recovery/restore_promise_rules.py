@@ -98,7 +98,18 @@ def kept(before: Before, recovery: Result, serving: Result) -> list[Check]:
     :param recovery: the result of the module recovery_end.
     :param serving: the result of the module serving_info on the restored member.
     """
-    return [_reached(before, recovery), *_content(before.serving, serving)]
+    return [_reached(before, recovery), *_content(before.serving, serving), *_destroyed(before, serving)]
+
+
+def _destroyed(before: Before, serving: Result) -> t.Iterator[Check]:
+    """Recovery ends before the first commit after its target. DROP DATABASE deletes the files before its commit."""
+    if before.restore["type"] != "default" and serving.get("invalid"):
+        yield Check(
+            "databases_are_whole",
+            Verdict.FAILED,
+            f"the recovery replayed a DROP DATABASE without its commit, so {', '.join(serving['invalid'])} has no data."
+            " If you need these data, restore to a time before the last commit that preceded the drop",
+        )
 
 
 def _reached(before: Before, recovery: Result) -> Check:

@@ -34,6 +34,7 @@ SELECT json_build_object(
   'preloaded', (SELECT coalesce(json_agg(DISTINCT btrim(name, ' "')), '[]')
       FROM pg_db_role_setting, unnest(setconfig) AS setting, string_to_table(split_part(setting, '=', 2), ',') AS name
       WHERE setting LIKE 'session_preload_libraries=%' AND btrim(name, ' "') <> ''),
+  'invalid', (SELECT coalesce(json_agg(datname ORDER BY datname), '[]') FROM pg_database WHERE datconnlimit = -2),
   'databases', (SELECT json_agg(json_build_object('name', datname, 'locales', ARRAY[datcollate, datctype],
       'version', datcollversion, 'actual', pg_database_collation_actual_version(oid)) ORDER BY datname)
       FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1'))
@@ -84,6 +85,7 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
         "lacks": sorted(lacks),
         "unlogged": unlogged,
         "unread": unread,
+        "invalid": whole["invalid"],
     }
 
 

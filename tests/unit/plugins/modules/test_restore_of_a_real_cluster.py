@@ -15,11 +15,18 @@ import real_cluster as real
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import scratch, verification
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.verified_copy import Order
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import Accounts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, replay, restore
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    received_wal,
+    replay,
+    restore,
+    restore_promise_rules,
+    serving_facts,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import (
     asked_window,
     lost_repository,
@@ -216,6 +223,20 @@ def test_wal_of_a_time_with_a_higher_setting_is_replayed(
         interval=0.1,
         what="it replays",
     )
+
+
+def test_a_time_just_before_a_drop_database_does_not_pass(site: Site) -> None:
+    """Recovery ends before the next commit. That is the one of the drop, which has deleted the files by then."""
+    site.cluster.sql("CREATE DATABASE shop")
+    moment = site.note("before the drop")
+    site.cluster.sql("DROP DATABASE shop")
+    recovery = site.recover("time", moment)
+    Accounts(LocalServer.of(vars(site.member()), command.run), timeout=60, check_mode=False).reader()
+    restored = serving_facts.read(vars(site.member()), run=command.run)
+    before = restore_promise_rules.Before({}, {"type": "time", "target": moment}, {}, {}, {}, "ready", "")
+    checks = restore_promise_rules.kept(before, recovery, restored)
+    [reason] = [check.reason for check in checks if check.verdict != "passed"]
+    assert "DROP DATABASE" in reason and "shop" in reason
 
 
 @pytest.mark.reported("ha-16")
