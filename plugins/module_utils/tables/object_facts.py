@@ -166,19 +166,27 @@ SELECT coalesce(json_object_agg(pg_describe_object(classid, objid, 0), json_buil
   LEFT JOIN pg_type y ON y.tableoid = classid AND y.oid = objid
   LEFT JOIN pg_proc p ON p.tableoid = classid AND p.oid = objid;
 """
-#: Relations with rows that are not restored, although a ``*`` or a parent stands for them.
+_SEQUENCE = """SELECT format('CREATE SEQUENCE %s AS %s START %s INCREMENT %s MINVALUE %s MAXVALUE %s%s%s',
+    c.oid::regclass, seqtypid::regtype, seqstart, seqincrement, seqmin, seqmax, CASE WHEN seqcycle THEN ' CYCLE' END,
+    E';\\nSELECT setval(' || quote_literal(c.oid::regclass::text) || ', ' || pg_sequence_last_value(c.oid) || ')')
+  FROM pg_sequence WHERE seqrelid = c.oid"""
+#: Relations with rows that are not restored, although a ``*`` or a parent stands for them. Only its comment shows that
+#: a table is left from an earlier restore: the application may have a table with such a name, too.
 LEFT_OUT = f"""
 SELECT coalesce(json_object_agg(
     CASE relpersistence WHEN 'u' THEN 'unlogged ' ELSE '' END || pg_describe_object(c.tableoid, c.oid, 0),
-    CASE WHEN relkind = 'm' THEN {_VIEW} ELSE format('CREATE %sTABLE %s (%s)',
+    CASE WHEN relkind = 'S' THEN ({_SEQUENCE}) WHEN relkind = 'm' THEN {_VIEW} ELSE format('CREATE %sTABLE %s (%s)',
       CASE WHEN relkind = 'f' THEN 'FOREIGN ' WHEN relpersistence = 'u' THEN 'UNLOGGED ' END, c.oid::regclass,
       (SELECT string_agg(format('%I %s', attname, format_type(atttypid, atttypmod)), ', ' ORDER BY attnum)
          FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped)) END
-    || (SELECT coalesce(string_agg(E';\\n' || sql, '' ORDER BY place), '') FROM ({_OWN}) AS own)), json_build_object())
+    || (SELECT coalesce(string_agg(E';\\n' || sql, '' ORDER BY place), '') FROM ({_OWN}) AS own
+         WHERE c.relkind <> 'S')), json_build_object())
   FROM {_RELATION}
- WHERE relkind IN ('r', 'f', 'm') AND relpersistence <> 't' AND NOT relispartition AND {facts.OF_USERS}
-   AND relname !~ '({RESTORED}|{REPLACED})$'
-   AND (relkind <> 'r' OR relpersistence = 'u' OR relnatts = 0
+ WHERE relkind IN ('r', 'f', 'm', 'S') AND relpersistence <> 't' AND NOT relispartition AND {facts.OF_USERS}
+   AND NOT (relname ~ '{RESTORED}$' AND coalesce(obj_description(c.oid, 'pg_class'), '') ~ 'fraiseql[.]resilience')
+   AND (relkind <> 'S' OR NOT EXISTS (
+     SELECT FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype IN ('a', 'i')))
+   AND (relkind <> 'r' OR relpersistence = 'u' OR relnatts = 0 OR relname ~ '({RESTORED}|{REPLACED})$'
         OR EXISTS (SELECT FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e'))
    AND (EXISTS (SELECT FROM json_array_elements_text({{schemas}}) AS one WHERE one IN ('', nspname))
         OR (relkind = 'f' OR relpersistence = 'u') AND EXISTS (

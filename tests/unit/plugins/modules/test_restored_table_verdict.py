@@ -91,6 +91,7 @@ CREATE SCHEMA ring;
 CREATE TABLE ring.store (id int PRIMARY KEY, boss int);
 CREATE TABLE ring.staff (id int PRIMARY KEY, store int REFERENCES ring.store);
 ALTER TABLE ring.store ADD FOREIGN KEY (boss) REFERENCES ring.staff;
+CREATE TABLE ring.parts_replaced (n int); CREATE SEQUENCE ring.invoice; SELECT setval('ring.invoice', 4711);
 CREATE UNLOGGED TABLE ring.cache (n int PRIMARY KEY); CREATE UNLOGGED TABLE ring.stays (n int);
 \connect - clerk
 CREATE FUNCTION plain.day(t timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN t::date; END';
@@ -106,6 +107,7 @@ DROP TABLE again CASCADE;
 CREATE TABLE again (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE again_1 PARTITION OF again DEFAULT;
 CREATE INDEX ON again_1 (id); CREATE VIEW again_seen AS TABLE again;
 ALTER TABLE early RENAME TO late; DELETE FROM late WHERE id = 1;
+DROP TABLE ring.parts_replaced; DROP SEQUENCE ring.invoice;
 \connect - postgres
 DROP TABLE film.film, lent.film CASCADE;
 """
@@ -262,7 +264,10 @@ def test_only_what_a_migration_did_not_create_again_is_missing(damaged: Damaged)
 def test_a_relation_that_the_plan_did_not_name_fails_the_verdict(damaged: Damaged) -> None:
     assert "unlogged table ring.stays" in damaged.present["left_out"]
     loaded = damaged.load("ring.store ring.staff", extracted=damaged.extracted)
-    assert bad(loaded) == {"table_complete": "failed: not restored: unlogged table ring.cache"}
+    [reason] = bad(loaded).values()
+    named = set(reason.removeprefix("failed: not restored: ").split("; "))
+    assert named == {"unlogged table ring.cache", "table ring.parts_replaced", "sequence ring.invoice"}
+    assert "CREATE SEQUENCE ring.invoice" in loaded["sql"] and "setval('ring.invoice', 4711)" in loaded["sql"]
     assert "CREATE UNLOGGED TABLE ring.cache (n integer);" in loaded["sql"]
     damaged.follow(loaded, "Or put")
     keys = "SELECT count(*) FROM pg_constraint WHERE contype = 'f' AND connamespace = 'ring'::regnamespace"
