@@ -71,6 +71,17 @@ def digest(table: Definition, name: str) -> str:
    GROUP BY 1) AS sums (part, found, total)"""
 
 
+def overtaken(restored: Definition, then: t.Mapping[str, t.Any], now: int | None) -> str:
+    """A query whether a sequence that is at ``now`` would repeat a number that it had given to a restored row.
+
+    The positions alone do not show it: a recovered sequence is some numbers ahead of the original.
+    """
+    column, sign = quoted(then["column"]), 1 if then["step"] > 0 else -1
+    used = f"{column} {'<=' if sign > 0 else '>='} {int(then['last'])}"
+    again = "true" if now is None else f"{column} {'>' if sign > 0 else '<'} {int(now)}"
+    return f"SELECT to_json(EXISTS (SELECT FROM {restored['text']} WHERE {used} AND {again}))"
+
+
 def broken(restored: Definition, constraint: t.Mapping[str, t.Any]) -> str:
     """A query that counts the rows without a partner for this foreign key, and lists the keys of the first ones."""
     filled = " AND ".join(f"restored.{quoted(own)} IS NOT NULL" for own, _other, _equal in constraint["pairs"])

@@ -191,6 +191,16 @@ SELECT coalesce(json_agg(json_build_object('schema', nspname, 'name', s.relname,
   JOIN pg_attribute ON attrelid = refobjid AND attnum = refobjsubid
  WHERE classid = 'pg_class'::regclass AND refclassid = 'pg_class'::regclass AND refobjid = c.oid
    AND deptype IN ('a', 'i')"""
+#: Sequences that give a column its numbers, although the table does not own them. They are not restored.
+_BORROWED = """
+SELECT coalesce(json_agg(json_build_object('text', s.oid::regclass, 'owner', pg_get_userbyid(s.relowner),
+         'column', attname, 'step', seqincrement, 'last', pg_sequence_last_value(s.oid)) ORDER BY attnum), '[]')
+  FROM pg_attrdef d JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
+  JOIN pg_depend ON classid = d.tableoid AND objid = d.oid AND refclassid = 'pg_class'::regclass
+  JOIN pg_sequence ON seqrelid = refobjid AND NOT seqcycle JOIN pg_class s ON s.oid = seqrelid
+ WHERE adrelid = c.oid AND atttypid = ANY (ARRAY['int2', 'int4', 'int8', 'numeric']::regtype[])
+   AND NOT EXISTS (SELECT FROM pg_depend own WHERE (own.classid, own.objid) = (s.tableoid, s.oid)
+                      AND (own.refclassid, own.refobjid) = (c.tableoid, c.oid))"""
 #: Functions, operators and types that PostgreSQL does not bring itself, and that the table's definition uses.
 _CODE = """
 SELECT coalesce(json_agg(DISTINCT pg_describe_object(refclassid, refobjid, 0)), '[]') FROM pg_depend
@@ -352,6 +362,7 @@ SELECT json_build_object('schema', n.nspname, 'name', c.relname, 'text', format(
   'indexes', ({_INDEXES}),
   'key', ({_KEY}),
   'sequences', ({_SEQUENCES}),
+  'borrowed', ({_BORROWED}),
   'statistics', ({_STATISTICS}),
   'code', ({_CODE}),
   'called', ({_CALLED}),

@@ -54,6 +54,24 @@ def foreign_key(old: Definition, key: t.Mapping[str, t.Any]) -> Object:
     return {**own(old, f"constraint {key['name']} on table {old['text']}", sql), "level": 1}
 
 
+def behind(old: Definition, restored: Definition) -> t.Iterator[tuple[Object, Object]]:
+    """The sequences that the table uses but does not own, then and now, if they were further then."""
+    present = {(one["text"], one["column"]): one for one in restored["borrowed"]}
+    for then in old["borrowed"]:
+        now = present.get((then["text"], then["column"]))
+        if now is None or then["last"] is None:
+            continue
+        if now["last"] is None or (then["last"] - now["last"]) * then["step"] > 0:
+            yield then, now
+
+
+def position(then: Object, role: str) -> Object:
+    """Moves a sequence forward. The SQL reads no relation, in whose place another role could put a view."""
+    text, last, before = then["text"], int(then["last"]), "<" if then["step"] > 0 else ">"
+    sql = f"SELECT pg_catalog.setval({literal(text)}, {last}) WHERE pg_catalog.nextval({literal(text)}) {before} {last}"
+    return {"name": f"the position of sequence {text}", "relation": None, "level": 0, "role": role, "sql": [sql]}
+
+
 def own(table: Definition, name: str, sql: str) -> Object:
     return {"name": name, "relation": table["text"], "level": 0, "role": table["owner"], "sql": [sql]}
 

@@ -175,6 +175,10 @@ def _lost(
     now = object_facts.objects(loaded.server, database, present, loaded.timeout) if present and old["objects"] else []
     found = lost_rules.lost(old, present, now, loaded.run)
     found += [lost_rules.foreign_key(old, key) for key in lost_rules.unlinked(old, [*related["tables"], *loaded.run])]
+    guard = comparison_sql.guarded([loaded.restored["text"]], [], trusted=loaded.owner not in superusers)
+    for then, sequence in lost_rules.behind(old, loaded.restored):
+        if loaded.counted(guard + comparison_sql.overtaken(loaded.restored, then, sequence["last"]))[0] is not False:
+            found.append(lost_rules.position(then, sequence["owner"]))
     # If the table gets another owner, so do its partitions, views and functions. Other tables keep theirs.
     own = {one["text"] for one in [old, *old["partitions"]]}
     own |= {one["relation"] or one["name"] for one in found if one["name"].startswith(FOLLOWERS)}

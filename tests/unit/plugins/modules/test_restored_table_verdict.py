@@ -83,6 +83,10 @@ CREATE TABLE cart (id int PRIMARY KEY, buyer int REFERENCES buyer ON DELETE CASC
 CREATE TABLE item (id int PRIMARY KEY, cart int REFERENCES cart ON DELETE CASCADE); INSERT INTO item VALUES (1, 1);
 CREATE TABLE review (buyer int REFERENCES buyer ON DELETE SET NULL); INSERT INTO review VALUES (1);
 
+CREATE SEQUENCE numbers; CREATE SEQUENCE untouched;
+CREATE TABLE actor (id int PRIMARY KEY DEFAULT nextval('numbers'), n int DEFAULT nextval('untouched'));
+INSERT INTO actor SELECT FROM generate_series(1, 3);
+
 CREATE TABLE early (id int PRIMARY KEY); INSERT INTO early VALUES (1), (2);
 CREATE TABLE again (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE again_1 PARTITION OF again DEFAULT;
 CREATE INDEX ON again_1 (id); CREATE VIEW again_seen AS TABLE again; CREATE TABLE other (id int REFERENCES again);
@@ -101,6 +105,7 @@ CREATE INDEX ON plain.visit (plain.day(at));
 """
 AFTER = r"""
 DELETE FROM sale; DELETE FROM reading; DELETE FROM buyer;
+TRUNCATE actor; ALTER SEQUENCE numbers RESTART;
 DELETE FROM ticket; ALTER TYPE state RENAME VALUE 'payed' TO 'paid';
 DROP TABLE pay.payment, ring.store, ring.staff, ring.cache CASCADE;
 DROP TABLE again CASCADE;
@@ -111,7 +116,9 @@ DROP TABLE ring.parts_replaced; DROP SEQUENCE ring.invoice;
 \connect - postgres
 DROP TABLE film.film, lent.film CASCADE;
 """
-NAMES = "sale abroad reading account ticket fresh item cart buyer late again film.film lent.film pay.payment ring.*"
+NAMES = (
+    "sale abroad reading account ticket fresh item cart buyer late again actor film.film lent.film pay.payment ring.*"
+)
 
 
 def dump(site: Site, schema: str) -> list[str]:
@@ -244,6 +251,13 @@ def test_merges_are_printed_parents_first_and_other_changed_tables_are_named(dam
     assert "public.review" in note and "SET NULL" in note
     damaged.follow(loaded, "Bring deleted")
     assert damaged.site.ask("TABLE item") == "1|1"
+
+
+def test_a_restarted_sequence_that_the_table_does_not_own_is_named(damaged: Damaged) -> None:
+    loaded = damaged.load("actor")
+    assert bad(loaded) == {"table_complete": "failed: not restored: the position of sequence public.numbers"}
+    damaged.follow(loaded, "Bring deleted|After all swaps")
+    assert int(damaged.site.ask("INSERT INTO actor DEFAULT VALUES RETURNING id")) > 3
 
 
 def test_a_renamed_table_is_found_under_the_name_that_it_had(damaged: Damaged) -> None:
