@@ -63,9 +63,12 @@ def _demand_newest(before: Before) -> None:
             next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={"resilience_accept_loss": "the repository host does not answer"},
         )
-    if before.cluster["primary"] or before.restore["timeline"] or not before.window:
+    if before.restore["timeline"] or not before.window:
         return
     timeline = before.window["target"]["timeline"]
+    if before.cluster["primary"]:
+        _demand_not_replaced(before.cluster["members"], timeline)
+        return
     end = lsn_number(before.received.get("end_lsn") or before.window["target"]["end_lsn"])
     ahead = [
         member["name"]
@@ -80,6 +83,17 @@ def _demand_newest(before: Before) -> None:
             next_step="promote a standby with the playbook failover, or accept the loss with"
             " -e resilience_accept_loss=<reason>",
             next_playbook="failover",
+        )
+
+
+def _demand_not_replaced(members: t.Sequence[Result], timeline: int) -> None:
+    """The restore follows the timeline of the running primary, and replaces the data of all other members."""
+    if newer := [one for one in members if (one["timeline"] or 0) > timeline]:
+        holders = ", ".join(f"{one['name']} has timeline {one['timeline']}" for one in newer)
+        raise RefusedError(
+            f"a restore could lose commits: it would follow timeline {timeline}, but {holders}",
+            next_step="set resilience_restore_timeline to the timeline on which clients committed last",
+            next_variables={"resilience_restore_timeline": f"<{max(one['timeline'] for one in newer)} or {timeline}>"},
         )
 
 

@@ -44,6 +44,18 @@ def test_a_standby_with_newer_wal_is_not_replaced() -> None:
     assert rules.promise(changed(cluster=cluster, received={"end_lsn": "0/5000200"}))["left_out"] == []
 
 
+def test_the_newest_state_is_not_that_of_a_replaced_primary() -> None:
+    members = [
+        {"name": "pg-a1", "standing": "primary", "timeline": 2, "written_lsn": None},
+        {"name": "pg-b1", "standing": "standby", "timeline": 3, "written_lsn": "0/4000000"},
+    ]
+    cluster = {"primary": "pg-a1", "members": members}
+    with pytest.raises(RefusedError, match="follow timeline 2, but pg-b1 has timeline 3"):
+        rules.promise(changed(cluster=cluster))
+    assert rules.promise(changed(cluster=cluster, restore=NEWEST | {"timeline": 2}))["left_out"] == []
+    assert rules.promise(changed(cluster=cluster | {"members": members[:1]}))["left_out"] == []
+
+
 def test_the_plan_names_what_does_not_come_back() -> None:
     tables, commits = rules.promise(changed(repository_host=rules.NEW))["notes"]
     assert "shop.public.carts" in tables and "had not reached the object store" in commits
