@@ -28,6 +28,20 @@ IMAGES = "localhost/fraiseql-resilience-saved"
 USABLE_SECONDS = 6 * 3600
 #: The standbys stream some seconds after the boot.
 HEALTHY_SECONDS = 300
+#: An overlay file system cannot rename a directory of its image, but PostgreSQL and a restore rename directories. So a
+#: host copies its data into its own layer before its first boot.
+FIRST_BOOT = """
+set -e
+if [ ! -e /var/lib/own-layer ]; then
+  for folder in /etc/postgresql /var/lib/etcd /var/lib/fraiseql-resilience /var/lib/minio /var/lib/pgbackrest \\
+    /var/lib/postgresql /var/lib/prometheus; do
+    [ -d $folder ] || continue
+    cp -a $folder $folder.own; rm -r $folder; mv $folder.own $folder
+  done
+  touch /var/lib/own-layer
+fi
+exec /sbin/init
+"""
 
 
 def fingerprint(top: Path, variables: t.Mapping[str, t.Any]) -> str:
@@ -75,8 +89,9 @@ class SavedLab:
         # The members stop first, so that the repositories take their last WAL.
         for hosts in (lab.members, containers):
             self._podman("stop", "--time", "60", *(containers[host] for host in hosts))
+        boot = f"CMD {json.dumps(['/bin/sh', '-c', FIRST_BOOT])}"
         for host, container in containers.items():
-            self._podman("commit", "--quiet", container, f"{self._prefix}-{host}")
+            self._podman("commit", "--quiet", "--change", boot, container, f"{self._prefix}-{host}")
         unfinished = self._archive.with_suffix(".unfinished")
         as_root("tar", "--create", "--file", unfinished, "--directory", self._directory, ".")
         unfinished.replace(self._archive)
