@@ -56,7 +56,9 @@ def history_problem(
     against = history_rules.against(cluster, found, unasked)
     if not against:
         return {}
-    error = history_rules.refusal(cluster["primary"], cluster["timeline"], against)
+    error = history_rules.refusal(
+        cluster["primary"], cluster["timeline"], against, blocked=history_rules.is_blocked(cluster)
+    )
     advice = {key: value for key, value in error.as_result().items() if key.startswith("next_")}
     return {"message": error.message, "replaced": bool(history_rules.newer(cluster["timeline"], against)), **advice}
 

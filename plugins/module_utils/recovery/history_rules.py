@@ -61,17 +61,31 @@ def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[s
     archived = [
         one for one in newer(cluster["timeline"], found) if one.kind == REPOSITORY and one.timeline not in empty
     ]
-    blocked = any(one["code"] == "no_synchronous_standby" for one in cluster["hazards"])
-    return holders + (archived if holders or blocked or unasked else [])
+    return holders + (archived if holders or is_blocked(cluster) or unasked else [])
 
 
-def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness]) -> RefusedError:
-    """The error for a primary that lacks what ``witnesses`` have. Its command never gives up commits."""
+def is_blocked(cluster: Record) -> bool:
+    """Whether the primary can acknowledge no commit."""
+    return any(one["code"] == "no_synchronous_standby" for one in cluster["hazards"])
+
+
+def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness], *, blocked: bool = False) -> RefusedError:
+    """The error for a primary that lacks what ``witnesses`` have. Its command never gives up commits.
+
+    :param blocked: the primary acknowledges no commit. Otherwise, a command that fences it would give up commits, too.
+    """
     lacking = f"{primary} runs as primary on timeline {timeline}, but {'; '.join(map(str, witnesses))}"
     message = f"{lacking}. {primary} lacks that history, and clients may have been told that its commits are safe"
     accept = "give up these commits with -e resilience_accept_loss=<reason>; their rows are then set aside"
     if not newer(timeline, witnesses):
         return RefusedError(message, next_step=f"ask the owner of the data. To keep {primary} as primary, {accept}")
+    if not blocked:
+        return RefusedError(
+            f"{message}. {primary} may have acknowledged commits, too",
+            next_step=f"ask the owner of the data. To keep {primary} as primary, {accept}. To give up the commits of"
+            f" {primary} instead, run the playbook runbooks.split_brain.respond with"
+            f" -e resilience_lost_primary={primary}",
+        )
     return RefusedError(
         message,
         next_step=f"if a failover has replaced {primary}, the command below fences it and makes the newest history"

@@ -32,9 +32,16 @@ def problem(*found: Witness, blocked: bool = False, unasked: t.Sequence[str] = (
     "holder", [Witness("pg-a1", MEMBER, 10, 500), Witness("pg-a1", MEMBER, 10), Witness("repo-a", RECEIVER, 10)]
 )
 def test_a_newer_history_stops_the_run_and_the_command_keeps_it(holder: Witness) -> None:
-    found = problem(holder)
+    found = problem(holder, blocked=True)
     assert f"{holder.name} has timeline 10" in found["message"] and found["replaced"]
     assert (found["next_playbook"], found["next_variables"]) == (SPLIT, {"resilience_lost_primary": "pg-a2"})
+
+
+def test_no_command_fences_a_primary_that_acknowledges_commits() -> None:
+    """A standby was promoted by mistake, and took one row. All other clients still write to the primary."""
+    found = problem(Witness("pg-b1", MEMBER, 10, 1))
+    assert found["replaced"] and not {"next_playbook", "next_variables"} & set(found)
+    assert all(word in found["next_step"] for word in ("resilience_accept_loss", "resilience_lost_primary=pg-a2"))
 
 
 def test_commits_on_a_side_timeline_count_although_the_primary_has_a_higher_number() -> None:
