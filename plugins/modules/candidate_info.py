@@ -108,6 +108,10 @@ commits:
     (V(alone)) or are V(blocked). With V(asynchronous), the candidate never waits.
   returned: for a failover
   type: str
+confirmed_bytes:
+  description: Bytes of WAL that a synchronous standby has and the candidate lacks.
+  returned: for a failover
+  type: int
 lost_region:
   description: The lost region; null if there is none.
   returned: success

@@ -8,6 +8,7 @@ from __future__ import annotations
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 
 Facts = t.Mapping[str, t.Any]
 
@@ -106,9 +107,27 @@ def in_failover(cluster: Facts, plan: Facts, protection: str) -> dict[str, t.Any
         **plan,
         "lost": lost,
         "commits": outlook.commits,
+        "confirmed_bytes": _confirmed_bytes(cluster, plan, protection),
         "msg": "; ".join([plan["msg"], *risks, f"afterwards, {outlook}"]),
         "not_tested": [*plan["not_tested"], *risks],
     }
+
+
+def _confirmers(cluster: Facts, plan: Facts, protection: str) -> list[Facts]:
+    """The members that may have confirmed commits of the lost primary: the others of its region."""
+    lost = [one["name"] for one in plan["lost"]]
+    regions = {one["region"] for one in cluster["members"] if one["name"] in lost and protection != "async"}
+    return [one for one in cluster["members"] if one["region"] in regions and one["name"] not in lost]
+
+
+def _confirmed_bytes(cluster: Facts, plan: Facts, protection: str) -> int:
+    """The WAL that such a member has and the candidate lacks. Clients may have been told that it is committed."""
+    ends = [
+        lsn_number(one["written_lsn"])
+        for one in _confirmers(cluster, plan, protection)
+        if one["written_lsn"] is not None and one["timeline"] == plan["timeline"]
+    ]
+    return max(0, max(ends, default=0) - lsn_number(plan["candidate_lsn"]))
 
 
 def _primary(cluster: Facts) -> Facts | None:

@@ -395,6 +395,16 @@ def test_a_run_continues_a_promotion_that_is_still_running(tmp_path: Path, prima
     assert not refused or "may hold acknowledged rows that pg-a2 does not have" in said
 
 
+@pytest.mark.parametrize(("received", "refused"), [(8, True), (16, False)])
+def test_a_failover_stops_without_the_wal_of_a_synchronous_standby(
+    tmp_path: Path, received: int, refused: bool
+) -> None:
+    plan = {"candidate": "pg-b1", "candidate_lsn": "0/5", "timeline": 1, "held_by": "pg-away", "confirmed_bytes": 16}
+    known = {"plan": plan, "carried": {"ahead_bytes": received}}
+    code, said, _kept = run(tmp_path, tasks_of("standby_wal_carried.yml"), known)
+    assert (code != 0, "pg-b1 lacks 16 bytes of WAL" in said) == (refused, refused), said
+
+
 # A restore that stopped only some members ----------------------------------------------------------------------------
 
 

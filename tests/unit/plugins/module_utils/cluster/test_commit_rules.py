@@ -19,13 +19,21 @@ THREE, ALL_THREE = 'ANY 1 ("pg-a1", "pg-a3")', 'ANY 2 ("pg-a1", "pg-a3")'
 def member(name: str, names: str = "", standing: str = "standby", **more: t.Any) -> Seen:
     return {
         "name": name, "region": name[3], "standing": standing, "timeline": 2, "replay_paused": False,
-        "synchronous_standby_names": names, "unconfirmed": False, "weakened": {}, "senders": [], **more,
+        "synchronous_standby_names": names, "unconfirmed": False, "weakened": {}, "senders": [],
+        "written_lsn": "0/100" if standing == "standby" else None, **more,
     }  # fmt: skip
 
 
 def cluster(*members: Seen, **more: t.Any) -> Seen:
     primary = next((one["name"] for one in members if one["standing"] == "primary"), None)
     return {"members": members, "primary": primary, "receivers": [], "patroni": None, "unconfirmed": None, **more}
+
+
+def plan(candidate: str) -> Seen:
+    return {
+        "candidate": candidate, "candidate_lsn": "0/100", "timeline": 2, "lost": [{"name": "pg-a1"}], "msg": "",
+        "not_tested": [],
+    }  # fmt: skip
 
 
 LOST = member("pg-a1", standing="unseen")
@@ -75,8 +83,7 @@ def test_the_status_shows_the_standbys_that_a_failover_prefers() -> None:
     ],
 )
 def test_a_primary_that_may_commit_alone_is_known(seen: Seen, alone: bool) -> None:
-    plan = {"candidate": seen["members"][1]["name"], "lost": [{"name": "pg-a1"}], "msg": "", "not_tested": []}
-    planned = commit_rules.in_failover(seen, plan, "sync")
+    planned = commit_rules.in_failover(seen, plan(seen["members"][1]["name"]), "sync")
     assert planned["lost"] == [{"name": "pg-a1", "unconfirmed": alone}]
     assert ("may lack acknowledged commits" in planned["msg"]) is (seen["unconfirmed"] == "pg-a1")
 
@@ -97,3 +104,14 @@ def test_a_primary_that_may_commit_alone_is_known(seen: Seen, alone: bool) -> No
 def test_a_wait_that_cannot_end_is_known(names: str, others: list[Seen], more: Seen, stuck: bool) -> None:
     known = {"hazards": [{"code": "no_synchronous_standby"}], **more}
     assert commit_rules.stuck(cluster(member("pg-a2", names, "primary"), *others, **known)) is stuck
+
+
+@pytest.mark.parametrize(
+    ("holder", "candidate", "protection", "confirmed"),
+    [("pg-a2", "pg-b1", "sync", 16), ("pg-a2", "pg-b1", "async", 0), ("pg-b1", "pg-a2", "sync", 0)],
+)
+def test_only_the_wal_of_a_synchronous_standby_counts_as_confirmed(
+    holder: str, candidate: str, protection: str, confirmed: int
+) -> None:
+    seen = cluster(LOST, member(holder, written_lsn="0/110"), member(candidate))
+    assert commit_rules.in_failover(seen, plan(candidate), protection)["confirmed_bytes"] == confirmed
