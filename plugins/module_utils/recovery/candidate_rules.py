@@ -361,8 +361,9 @@ def _choose(
 
 
 def _rank(member: Seen, region: str, serving: Serving) -> tuple[int, bool, bool, int, str]:
-    """A member that could not be read ranks as one that lacks nothing. A promotion ends readers that block replay."""
-    lacks = len(serving.read.get(member["name"], {}).get("lacks", ()))
+    """A member that was not read ranks as the best one that was. A promotion ends readers that block replay."""
+    counts = {name: len(found["lacks"]) for name, found in serving.read.items()}
+    lacks = counts.get(member["name"], min(counts.values(), default=0))
     prompt = member.get("replay_waits_for") == "reader" or replay_behind(member) is None
     return -lacks, member["region"] == region, prompt, lsn_number(member["written_lsn"]), member["name"]
 

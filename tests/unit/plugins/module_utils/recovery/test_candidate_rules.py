@@ -559,6 +559,11 @@ def test_a_failover_prefers_a_member_that_can_serve_but_takes_the_last_one() -> 
     assert candidate_rules.failover(cluster(LOST, A2), serving=found).notes == [f"pg-a2 lacks {HSTORE}"]
 
 
+def test_a_failover_does_not_prefer_a_member_because_its_host_gave_no_answer() -> None:
+    found = Serving([{"item": "pg-a2", "lacks": [HSTORE]}, {"item": "pg-b1", "msg": "no route"}])
+    assert candidate_rules.failover(cluster(LOST, A2, B1), serving=found).candidate == "pg-a2"
+
+
 @pytest.mark.parametrize(("cause", "chosen"), [("delay", "pg-a2"), ("reader", "pg-a3")])
 def test_a_failover_avoids_slow_replay_that_it_cannot_cure(cause: str, chosen: str) -> None:
     slow = member("pg-a3", **{**BLOCKED, "replay_waits_for": cause})
