@@ -1,6 +1,15 @@
 ---
 # Included on the observer. Undoes commits_released.yml if enough standbys stream. Needs: cluster, observers. May have: gone and
 # tolerated, as in protected_again.yml. Registers: commit_wait, cluster.
+
+# A failover may have ended before its promotion. After a switchover, that member would commit alone, and no record would say so.
+- name: commits_confirmed | Let standbys wait for a synchronous standby once they are primary
+  fraiseql.resilience.commit_wait:
+    state: restored
+  delegate_to: "{{ item }}"
+  loop: "{{ cluster.members | selectattr('standing', '==', 'standby') | selectattr('unconfirmed') | map(attribute='name') }}"
+  ignore_unreachable: true
+
 - name: commits_confirmed | Let commits wait for a synchronous standby again
   fraiseql.resilience.commit_wait:
     state: restored

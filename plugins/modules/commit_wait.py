@@ -22,7 +22,7 @@ options:
   state:
     description:
       - V(lifted) empties C(synchronous_standby_names). New commits are lost if this member is lost.
-      - V(restored) undoes that on a primary, and waits until the synchronous standbys have all earlier commits. It
+      - V(restored) undoes that. On a primary, it waits until the synchronous standbys have all earlier commits, and
         changes nothing while too few of them stream.
     type: str
     required: true

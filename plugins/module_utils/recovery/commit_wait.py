@@ -51,7 +51,7 @@ def lift(member: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, run
 
 
 def restore(member: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, run: Runner) -> tuple[bool, bool]:
-    """Undo :func:`lift` on a primary, if enough standbys stream.
+    """Undo :func:`lift` on a standby, or on a primary if enough standbys stream.
 
     Returns whether something was changed, and whether commits are still unconfirmed. If they are not, the standbys also
     have every earlier commit.
@@ -60,13 +60,15 @@ def restore(member: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, 
     """
     server, file = LocalServer.of(member, run), file_of(member)
     names, lifted = server.value(CONFIGURED), owned_files.read(file) is not None
-    if not quorum_rules.enough(names, server.value(STREAMING).splitlines()):
+    primary = server.value("SELECT pg_is_in_recovery()") == "f"
+    if primary and not quorum_rules.enough(names, server.value(STREAMING).splitlines()):
         return False, True
     if not check_mode:
         owned_files.remove(file)
         # Also without the file: a killed run may have removed it.
         _reload(server, member["name"], names, timeout)
-        _await_confirmation(server, member["name"], names, timeout)
+        if primary:
+            _await_confirmation(server, member["name"], names, timeout)
     return lifted, False
 
 

@@ -70,6 +70,16 @@ def test_commits_go_on_without_the_standby_and_wait_for_it_again(cluster: real.C
     assert hazards(cluster) == []
 
 
+def test_a_standby_that_was_not_promoted_gets_its_setting_back(cluster: real.Cluster) -> None:
+    cluster.control("data", "stop")
+    cluster.write(cluster.folder / "data/standby.signal", "")
+    cluster.start()
+    one = member(cluster)
+    assert commit_wait.lift(one, 30, check_mode=False, run=run) is True
+    assert commit_wait.restore(one, 30, check_mode=False, run=run) == (True, False)
+    assert cluster.sql(commit_wait.SHOW) == NAMES
+
+
 def test_a_setting_that_overrides_the_file_is_an_error(cluster: real.Cluster) -> None:
     cluster.sql("ALTER SYSTEM SET synchronous_standby_names = 'other'")
     with pytest.raises(UnknownError) as error:
