@@ -50,6 +50,8 @@ class ActionModule(ActionBase):
                 plan = candidate_rules.failover(
                     given["cluster"], given["wanted"], given["lost"], serving=serving, **loss
                 )
+                if not loss["accept_loss"]:
+                    commit_rules.demand_confirmers(given["cluster"], plan.as_dict(), given["protection"])
         except ResilienceError as error:
             return advice.failure(error, task_vars or {})
         result = {"changed": False, "msg": str(plan), **plan.as_dict()}

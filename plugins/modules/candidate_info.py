@@ -54,7 +54,8 @@ options:
         member has transactions that are newer by more than this, or by an unknown time.
     type: float
   accept_loss:
-    description: The reason to accept a loss of more than O(rpo_seconds).
+    description: >-
+      The reason to accept a loss of more than O(rpo_seconds), or of the WAL of a silent synchronous standby.
     type: str
   lost_region:
     description:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 
 Facts = t.Mapping[str, t.Any]
@@ -92,6 +93,25 @@ def may_commit_alone(cluster: Facts, name: str) -> bool:
         one["weakened"] or (one["region"] == region and not one["synchronous_standby_names"] and not one["unconfirmed"])
         for one in _standbys(cluster)
     )
+
+
+def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
+    """Require that the members answer which may be alone in having an acknowledged commit.
+
+    :raises RefusedError: such a member does not answer.
+    """
+    confirmers = _confirmers(cluster, plan, protection)
+    silent = [one["name"] for one in confirmers if one["standing"] != "standby"]
+    # With sync_strict, each of them has every acknowledged commit.
+    if silent and (protection != STRICT or len(silent) == len(confirmers)):
+        names = " and ".join(silent)
+        raise RefusedError(
+            f"{names} may hold acknowledged rows that {plan['candidate']} does not have, and PostgreSQL does not answer"
+            " there",
+            next_step=f"start PostgreSQL on {names} unless its unit is masked, then run this command again; or accept"
+            " the loss with -e resilience_accept_loss=<reason>",
+            next_variables={"resilience_accept_loss": f"no answer from {names}"},
+        )
 
 
 def in_failover(cluster: Facts, plan: Facts, protection: str) -> dict[str, t.Any]:

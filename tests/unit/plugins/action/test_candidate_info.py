@@ -31,13 +31,15 @@ def member(name: str, standing: str, **more: t.Any) -> dict[str, t.Any]:
 A1, A2, B1 = member("pg-a1", "primary"), member("pg-a2", "standby"), member("pg-b1", "standby")
 
 
-def decide(monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, t.Any]) -> dict[str, t.Any]:
+def decide(
+    monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, t.Any], **more: str
+) -> dict[str, t.Any]:
     primaries = [one["name"] for one in members if one["standing"] == "primary"]
     cluster = {"members": list(members), "primary": primaries[0] if len(primaries) == 1 else None}
     cluster |= {"patroni": None, "receivers": [], "unconfirmed": None}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
     given["protection"] = "sync"
-    given |= {"serving": [], "accept_lacking": None}
+    given |= {"serving": [], "accept_lacking": None, **more}
     monkeypatch.setattr(ActionModule, "validate_argument_spec", lambda _self, _spec: (None, given))
     task = types.SimpleNamespace(async_val=0, check_mode=False)
     nothing: t.Any = None
@@ -70,3 +72,22 @@ def test_a_refusal_fails_with_the_next_step(monkeypatch: pytest.MonkeyPatch) -> 
     result = decide(monkeypatch, "failover", A1, A2, B1)
     assert (result["failed"], result["error"], result["changed"]) == (True, "RefusedError", False)
     assert "switchover" in result["next_step"]
+
+
+@pytest.mark.parametrize(
+    ("others", "more", "refused"),
+    [
+        ([B1], {}, True),
+        ([member("pg-a3", "standby")], {}, True),
+        ([B1], {"protection": "sync_strict"}, True),
+        ([member("pg-a3", "standby")], {"protection": "sync_strict"}, False),
+        ([B1], {"protection": "async"}, False),
+        ([B1], {"accept_loss": "both hosts burnt"}, False),
+    ],
+)
+def test_only_a_person_gives_up_a_silent_synchronous_standby(
+    monkeypatch: pytest.MonkeyPatch, others: list[dict[str, t.Any]], more: dict[str, str], refused: bool
+) -> None:
+    silent = [member(name, "unseen", written_lsn=None) for name in ("pg-a1", "pg-a2")]
+    result = decide(monkeypatch, "failover", *silent, *others, lost="pg-a1", **more)
+    assert (result.get("failed", False), "pg-a2 may hold acknowledged rows" in result["msg"]) == (refused, refused)
