@@ -8,7 +8,11 @@ from __future__ import annotations
 import typing as t
 from dataclasses import dataclass, field, replace
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import life_rules, patroni_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import (
+    life_rules,
+    patroni_rules,
+    quorum_rules,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import replay_behind
@@ -116,6 +120,7 @@ def switchover(
     absent = {one["name"]: reason for one in others if (reason := replay_behind(one))} | apart
     senders = [one["name"] for one in old.get("senders", ())]
     absent |= {name: "it does not receive WAL" for name in cluster.get("receivers", ()) if name not in senders}
+    _demand_confirmed(cluster, _named(others, plan.candidate), absent)
     notes = [f"the switchover does not wait for {name}: {reason}" for name, reason in sorted(absent.items())]
     return replace(
         plan,
@@ -123,6 +128,20 @@ def switchover(
         notes=[*serving.notes(plan.candidate, old["name"]), *_foreign(old), *notes],
         absent=sorted(absent),
     )
+
+
+def _demand_confirmed(cluster: t.Mapping[str, t.Any], new: Seen, absent: t.Collection[str]) -> None:
+    """A primary in another region has other synchronous standbys. Patroni chooses them after the promotion."""
+    names = "" if cluster.get("patroni") else new.get("synchronous_standby_names", "")
+    senders = [sender["name"] for one in cluster["members"] for sender in one.get("senders", ())]
+    everyone = {*(one["name"] for one in cluster["members"]), *senders}
+    if not quorum_rules.enough(names, everyone - {new["name"], *absent}):
+        raise RefusedError(
+            f"commits on {new['name']} would be blocked: too few of its synchronous standbys follow the primary",
+            given=f"synchronous_standby_names = {names}; missing: {', '.join(sorted(absent)) or 'none'}",
+            next_step="bring them back with the playbook rejoin, then run this command again",
+            next_playbook="rejoin",
+        )
 
 
 def _demand_archive(primary: Seen, serving: Serving) -> None:

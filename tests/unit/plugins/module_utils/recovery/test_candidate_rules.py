@@ -535,6 +535,17 @@ def test_a_short_conflict_and_a_library_that_no_member_has_prevent_nothing() -> 
     assert (plan.candidate, plan.notes) == ("pg-a2", [])
 
 
+def test_a_switchover_refuses_a_member_whose_commits_would_be_blocked() -> None:
+    """The primary returns from another region, where it needs no synchronous standby."""
+    far, near = member("pg-b1", "primary"), {**A2, "synchronous_standby_names": 'ANY 1 ("pg-a1", "receiver")'}
+    seen = {**cluster(far, near, unseen("pg-a1")), "receivers": ["receiver"]}
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.switchover(seen)
+    refused(error.value, "commits on pg-a2 would be blocked", "missing: pg-a1, receiver")
+    far["senders"] = [{"name": "receiver"}]
+    assert candidate_rules.switchover(seen).candidate == "pg-a2"
+
+
 def test_a_silent_repository_is_named() -> None:
     with pytest.raises(RefusedError, match="repository 2 does not answer pg-a1"):
         candidate_rules.switchover(cluster(A1, A2), serving=serving(a1={"silent_repositories": [2]}))
