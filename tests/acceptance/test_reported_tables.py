@@ -13,7 +13,6 @@ from pathlib import Path
 import pytest
 from lab_hosts import Lab
 
-SOURCE = "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian trixie main\n"
 BEFORE = """
 CREATE EXTENSION timescaledb; SET ROLE app;
 CREATE TABLE reading (at timestamptz, dev int, v float8, PRIMARY KEY (at, dev));
@@ -28,9 +27,9 @@ MISTAKES = "DELETE FROM reading; DROP TABLE gone; ALTER TYPE state RENAME VALUE 
 
 
 def install_timescaledb(lab: Lab, member: str, folder: Path) -> None:
-    """The lab's hosts reach no mirror, so this machine fetches the package."""
+    """The lab's hosts reach no mirror, so this machine fetches the package from the mirror of their image."""
     (folder / "lists/partial").mkdir(parents=True)
-    (folder / "trixie.list").write_text(SOURCE)
+    (folder / "trixie.list").write_text(lab.said(member, "grep -m 1 ' trixie main' /etc/apt/sources.list") + "\n")
     places = {
         "Etc::sourcelist": folder / "trixie.list",
         "Etc::sourceparts": "/dev/null",
