@@ -53,7 +53,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     parser.add_argument("--health-port", type=int, default=8008, help="where the other members' health agents answer")
     # TCP repeats a lost first packet after a second, and a busy primary may need as long.
     parser.add_argument("--timeout", type=float, default=3.0, help="seconds that each of them has")
-    parser.add_argument("--patience", type=float, default=30.0, help="seconds at a boot until one answer is enough")
+    parser.add_argument("--patience", type=float, default=30.0, help="seconds at a boot to wait for all members")
     parser.add_argument("--descriptor", default=DESCRIPTOR)
     parser.add_argument("--accepted", default=ACCEPTED)
     given = parser.parse_args(argv)
