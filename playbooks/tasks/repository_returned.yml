@@ -11,7 +11,7 @@
   loop: &running >-
     {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
        | map(attribute='name') | list) }}
-  when: hostvars[item].pgbackrest_s3_endpoint | default('') != ''
+  when: hostvars[item].pgbackrest_s3_endpoint | default('') | length > 0
 
 - name: repository_returned | Copy missing WAL to the returned repository
   fraiseql.resilience.pgbackrest_repository:

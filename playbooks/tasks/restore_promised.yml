@@ -21,7 +21,7 @@
     lsn: "{{ window.target.end_lsn }}"
   delegate_to: "{{ repository }}"
   register: receivable
-  when: restore.type == 'default' and repository_host == 'ready' and resilience_accept_loss | default('') == ''
+  when: restore.type == 'default' and repository_host == 'ready' and resilience_accept_loss | default('', true) | length == 0
 
 - name: restore_promised | Check that pg_receivewal can start with a new directory
   fraiseql.resilience.received_wal:
