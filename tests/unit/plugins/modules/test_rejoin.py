@@ -478,7 +478,9 @@ def test_commits_of_a_newer_timeline_are_given_up_only_with_a_reason(host: Host,
     host.told = TOLD
     with pytest.raises(RefusedError, match="pg-a1 has timeline 3, with 1 committed transactions") as error:
         module.act(host.given(), check_mode=False)
-    assert (host.done, error.value.next_variables) == ([], {"resilience_lost_primary": "pg-a2"})
+    # The module cannot know whether clients commit on pg-a2, so it prints no command that fences it.
+    assert (host.done, error.value.next_variables) == ([], None)
+    assert "resilience_lost_primary=pg-a2" in str(error.value.next_step)
     assert module.act(host.given(accept_loss="a mistake"), check_mode=False)["kept_rows"] == 2
 
 

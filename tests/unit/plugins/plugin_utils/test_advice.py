@@ -160,7 +160,7 @@ def test_an_error_without_a_command_stays_unchanged() -> None:
 SETTINGS = re.compile(
     r"resilience_(\w+_group|evidence_\w+|approvers|approval_\w+|awx_\w+|runbook_directory|fence_agent|key_escrow|s3_\w+"
     r"|continuity_file|ha_engine|redundancy_timeout_seconds|patroni_patience_seconds|certificate_min_days"
-    r"|verification_days|repository_reader|probe_\w+|client_\w+|returning_\w+|store_wait_seconds|differs)"
+    r"|verification_days|repository_reader|probe\w*|client_\w+|returning_\w+|store_wait_seconds|differs)"
 )
 
 
