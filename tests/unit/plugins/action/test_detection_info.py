@@ -369,7 +369,7 @@ def test_a_runbook_that_is_not_recognised_is_not_advised(monkeypatch: pytest.Mon
 
 
 def test_an_observer_that_is_not_set_up_needs_site(monkeypatch: pytest.MonkeyPatch) -> None:
-    lab = crashed()
+    lab = Lab()
     seen = {**lab.seen(), "cluster": None, "cluster_reason": "no descriptor", "cluster_playbook": "site"}
     monkeypatch.setattr(lab, "seen", lambda: seen)
     found = Looking(lab).watched()

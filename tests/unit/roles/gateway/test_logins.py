@@ -69,7 +69,8 @@ class Gateway:
         (self.folder / name).write_text(text.replace("/etc/pgbouncer/", f"{self.folder}/"), encoding="utf-8")
 
     def configure(self, *, asks: bool) -> None:
-        words = {"gateway_primary_port": self.server.port, "gateway_readonly_port": self.server.port}
+        words: dict[str, t.Any] = dict.fromkeys(("gateway_primary_port", "gateway_readonly_port"), self.server.port)
+        words["__gateway_tracked"] = ["default_transaction_read_only"] if self.asks else []
         self.write(
             "pgbouncer.ini", template("pgbouncer.ini.j2", __gateway_asks=asks, __resilience_tls=self.folder, **words)
         )
