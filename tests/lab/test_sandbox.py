@@ -38,6 +38,8 @@ ADOPTED = {
     "gateways": ["haproxy.service", "pgbouncer.service"],
     "stores": ["minio.service"],
 }
+#: What a service is for. This one puts configuration files back, as their owners. Only a trial of a change installs it.
+NEEDED = {"resilience-configuration.service": {"writes", "gains"}}
 
 
 @pytest.fixture(scope="module", params=["members", "repositories", "gateways", "stores"])
@@ -71,5 +73,5 @@ def test_the_sandbox_of_each_service_blocks_other_work(lab: Lab, host: tuple[str
     found = {}
     for unit in units:
         settings = CONFINING.findall(lab.said(name, "systemctl cat %s", unit))
-        found[unit] = possible(lab, name, settings) & refused
+        found[unit] = possible(lab, name, settings) & (refused - NEEDED.get(unit, set()))
     assert not any(found.values()), found
