@@ -162,7 +162,7 @@ def test_clients_commit_after_a_failover_that_leaves_no_synchronous_standby(fres
     assert code != 0 and "commits are NOT PROTECTED" in said, said
 
     podman(lab, old, "start")
-    assert eventually(lambda: lab.on(old).run("true").rc == 0, seconds=120)
+    assert eventually(lambda: lab.answers(old), seconds=120)
     code, said = play("rejoin")
     assert code == 0, said
     assert lab.value(new, SHOW) == f'ANY 1 ("{old}")'

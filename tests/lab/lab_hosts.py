@@ -134,6 +134,13 @@ class Lab:
         address = f"{known['ansible_user']}@{known['ansible_host']}"
         return logged_in(address, method, password, known["ansible_ssh_private_key_file"], known["ansible_ssh_args"])
 
+    def answers(self, name: str) -> bool:
+        """Whether the host accepts SSH."""
+        try:
+            return bool(self.on(name).run("true").rc == 0)
+        except RuntimeError:  # testinfra's error for a connection that fails
+            return False
+
     def said(self, name: str, command: str, *arguments: str) -> str:
         """Run a command that must succeed, and return its output."""
         answer = self.on(name).run(command, *arguments)
