@@ -77,7 +77,8 @@ def no_need(_scene: Scene) -> dict[str, str]:
 
 def primary_lost(scene: Scene) -> dict[str, str]:
     subprocess.run(scene.lab.podman(scene.primary, "kill"), check=True, capture_output=True)
-    return {}
+    # If two members are silent, the playbook cannot know which of them was primary, and asks for this name.
+    return {"lost_primary": scene.primary}
 
 
 def standby_emptied(scene: Scene) -> dict[str, str]:
