@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from lab_hosts import Lab, Played, eventually
+from rounds import Bench
 
 SECONDS = 900
 NOTES = "SELECT string_agg(note, ' ' ORDER BY id) FROM notes"
@@ -39,7 +40,7 @@ def everywhere(lab: Lab, notes: str) -> bool:
 
 
 def of_lab(lab: Lab) -> str:
-    return f"--extra-vars=@{lab.directory}/lab_vars.json"
+    return f"--extra-vars={json.dumps(Bench(lab, lab.directory).identity())}"
 
 
 @pytest.mark.reported("restores-3")
