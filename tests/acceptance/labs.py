@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import os
 import subprocess
 import sys
 import typing as t
@@ -20,10 +21,14 @@ LAB = {
     "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
     "resilience_evidence_directory": str(FOLDER / "evidence"),
 }  # fmt: skip
+#: Two cores carry two labs, so pytest may run with two workers. Each has its own name and addresses.
+_NAME, _SUBNET = {"gw0": ("fresh", "198.19.112.0/20"), "gw1": ("second", "198.19.96.0/20")}[
+    os.environ.get("PYTEST_XDIST_WORKER", "gw0")
+]
 #: The lab without monitoring that each test with the fixture ``fresh_lab`` gets anew.
 FRESH = {
-    **LAB, "lab_name": "fresh", "lab_subnet": "198.19.112.0/20", "lab_directory": str(FOLDER / "fresh"),
-    "lab_monitoring": False,
+    **LAB, "lab_name": _NAME, "lab_subnet": _SUBNET, "lab_directory": str(FOLDER / _NAME), "lab_monitoring": False,
+    "resilience_evidence_directory": str(FOLDER / f"evidence-{_NAME}"),
 }  # fmt: skip
 
 

@@ -65,8 +65,10 @@ class SavedLab:
 
     def ensure(self) -> None:
         """Leave a usable copy, and no lab. A new copy takes minutes."""
-        self.remove_lab()
-        if not self.usable():
+        usable = self.usable()
+        if self._directory.exists() or not usable:
+            self.remove_lab()
+        if not usable:
             play("lab_up", "localhost,", self.variables)
             play("site", str(self._directory / "inventory.yml"), self.variables)
             self.save()
