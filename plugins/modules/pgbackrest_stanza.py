@@ -112,7 +112,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     ResilienceError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import pgbackrest
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import hanging_members, pgbackrest
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import serves
 
 
@@ -149,7 +149,7 @@ def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> d
         answer["warnings_told"] += warnings(create(client, Deadline(params["wait"])).stderr)
     if params["check"] and not check_mode:
         try:
-            done = client.call("check")
+            done = client.call(*hanging_members.left_out(client), "check")
         except ResilienceError as error:
             error.changed = answer["changed"]
             raise
@@ -167,7 +167,7 @@ def create(client: pgbackrest.Client, deadline: Deadline) -> command.Completed:
     """
     while True:
         try:
-            return client.call("stanza-create")
+            return client.call(*hanging_members.left_out(client), "stanza-create")
         except CommandFailed as error:
             if error.rc != pgbackrest.LOCKED or deadline.expired():
                 raise

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import pgbackrest
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import hanging_members, pgbackrest
 
 TYPES = ("full", "diff", "incr")
 #: Reads all pages from the primary, even if pgBackRest's configuration names a standby.
@@ -68,8 +68,9 @@ def take(
         wait_until_free(client, repo, deadline, sleep)
         labels = {backup.label for backup in seen(client, repo).backups_of(repo)}
         waited = time.monotonic() - begin
+        asked = [f"--repo={repo}", f"--type={kind}", *options, *hanging_members.left_out(client)]
         try:
-            done = taking.call(f"--repo={repo}", f"--type={kind}", *options, "backup", timeout=timeout, level=level)
+            done = taking.call(*asked, "backup", timeout=timeout, level=level)
             break
         except CommandFailed as error:
             if NOT_LATER in error.stderr_tail and taking is local:

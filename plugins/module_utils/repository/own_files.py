@@ -36,17 +36,30 @@ WRITE_AND_PUSH = 'set -e; here=$(mktemp -dp /tmp); trap \'rm -r "$here"\' EXIT; 
 CURL = 'exec curl --config <(printf "%s\\n" "$S3_LOGIN") "$@"'
 
 
+def configuration(client: Client) -> Path:
+    """Return the file from which pgBackRest reads its configuration."""
+    given = [one.removeprefix("--config=") for one in client.options if one.startswith("--config=")]
+    return Path(given[-1] if given else {**os.environ, **client.env}.get("PGBACKREST_CONFIG", CONFIGURATION))
+
+
+def section(client: Client, name: str) -> dict[str, str]:
+    """Return the options in one section of this host's configuration."""
+    text = owned_files.read(configuration(client)) or ""
+    lines = "".join(re.findall(rf"(?ms)^\[{re.escape(name)}\]$(.*?)(?=^\[|\Z)", text))
+    return dict(re.findall(r"(?m)^([\w-]+)=(.*?)\s*$", lines))
+
+
 def options(client: Client, repo: int) -> dict[str, str]:
     """Return this host's options for writing to one repository, from the section ``global`` of its configuration.
 
     :raises UnknownError: the configuration has no such repository.
     """
-    given = [one.removeprefix("--config=") for one in client.options if one.startswith("--config=")]
-    path = given[-1] if given else {**os.environ, **client.env}.get("PGBACKREST_CONFIG", CONFIGURATION)
-    section = "".join(re.findall(r"(?ms)^\[global\]$(.*?)(?=^\[|\Z)", owned_files.read(Path(path)) or ""))
-    found = dict(re.findall(rf"(?m)^(repo{repo}-[\w-]+|io-timeout|lock-path|log-path)=(.*?)\s*$", section))
+    wanted = re.compile(rf"repo{repo}-.*|io-timeout|lock-path|log-path")
+    found = {name: value for name, value in section(client, "global").items() if wanted.fullmatch(name)}
     if not any(name.startswith("repo") for name in found):
-        raise UnknownError(f"{path} has no repository {repo} to write to. The playbook site writes this file")
+        raise UnknownError(
+            f"{configuration(client)} has no repository {repo} to write to. The playbook site writes this file"
+        )
     return found
 
 
