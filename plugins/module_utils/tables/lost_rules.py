@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
@@ -13,6 +14,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.rules i
 
 #: As ``object_facts.objects`` returns it.
 Object = t.Mapping[str, t.Any]
+#: The definitions name the schema of each type outside pg_catalog.
+CONSTANT_OF_OWN_TYPE = re.compile(r"""'::(?:"|[^\s,()]+\.)""")
 
 
 def lost(old: Definition, present: Definition | None, now: t.Sequence[Object], run: t.Collection[str]) -> list[Object]:
@@ -85,3 +88,12 @@ def _hypertable(table: Definition) -> str:
         else:
             options += [f"partitioning_column => {literal(column)}", f"number_partitions => {int(slices)}"]
     return f"SELECT {table['timescale']}.create_hypertable({literal(table['text'])}, {', '.join(options)})"
+
+
+def runs_code(names: t.Sequence[str], lines: t.Sequence[str]) -> bool:
+    """Whether the SQL that creates these objects may run code of the table's owner.
+
+    Some objects read the table. And PostgreSQL checks a domain within a constant as soon as it parses the constant.
+    """
+    reads = any(name.startswith(("materialized view ", "constraint ")) for name in names)
+    return reads or any(CONSTANT_OF_OWN_TYPE.search(line) for line in lines)

@@ -189,9 +189,7 @@ def _lost(
         objects = list(members)
         names, lines = [one["name"] for one in objects], [f"{sql};" for one in objects for sql in one["sql"] or []]
         role = owner if place in own and former == old["owner"] and owner not in superusers else former
-        # These objects read the table when they are created, and so run code of its owner.
-        reads = any(name.startswith(("materialized view ", "constraint ")) for name in names)
-        unsafe = reads and role in superusers and owner not in superusers
+        unsafe = lost_rules.runs_code(names, lines) and role in superusers and owner not in superusers
         if not lines:
             sql = report_rules.remarks(["This needs a decision. The playbook restore_copy shows how it was defined."])
         elif unsafe or rules.CONTROL_IN_SQL.search("".join(lines)) or rules.CONTROL.search(role):
