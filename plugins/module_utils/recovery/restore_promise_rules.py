@@ -40,6 +40,8 @@ def promise(before: Before) -> dict[str, t.Any]:
 
     :raises RefusedError: the newest state is wanted, and it may lack acknowledged commits.
     """
+    if before.restore["type"] == "default" and before.window and not before.restore["timeline"]:
+        _demand_not_replaced(before)
     if before.restore["type"] == "default" and not before.accept_loss:
         _demand_newest(before)
     unusable = {one["repo"]: one["reason"] for one in before.window.get("unusable", [])}
@@ -63,12 +65,9 @@ def _demand_newest(before: Before) -> None:
             next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={"resilience_accept_loss": "the repository host does not answer"},
         )
-    if before.restore["timeline"] or not before.window:
+    if before.restore["timeline"] or not before.window or before.cluster["primary"]:
         return
     timeline = before.window["target"]["timeline"]
-    if before.cluster["primary"]:
-        _demand_not_replaced(before.cluster["members"], timeline)
-        return
     end = lsn_number(before.received.get("end_lsn") or before.window["target"]["end_lsn"])
     ahead = [
         member["name"]
@@ -86,14 +85,22 @@ def _demand_newest(before: Before) -> None:
         )
 
 
-def _demand_not_replaced(members: t.Sequence[Result], timeline: int) -> None:
-    """The restore follows the timeline of the running primary, and replaces the data of all other members."""
-    if newer := [one for one in members if (one["timeline"] or 0) > timeline]:
-        holders = ", ".join(f"{one['name']} has timeline {one['timeline']}" for one in newer)
+def _demand_not_replaced(before: Before) -> None:
+    """The restore follows the running primary, else the timeline that was archived last. Both may have been replaced.
+
+    Without a primary, :func:`_demand_newest` compares the standbys.
+    """
+    timeline, foreign = before.window["target"]["timeline"], {one["repo"] for one in before.window["unusable"]}
+    known = {one["name"]: one["timeline"] for one in before.cluster["members"] if before.cluster["primary"]}
+    known |= {
+        f"repository {one['repo']}": one["newest"] for one in before.window["timelines"] if one["repo"] not in foreign
+    }
+    if newer := {name: number for name, number in known.items() if (number or 0) > timeline}:
+        holders = ", ".join(f"{name} has timeline {number}" for name, number in newer.items())
         raise RefusedError(
             f"a restore could lose commits: it would follow timeline {timeline}, but {holders}",
             next_step="set resilience_restore_timeline to the timeline on which clients committed last",
-            next_variables={"resilience_restore_timeline": f"<{max(one['timeline'] for one in newer)} or {timeline}>"},
+            next_variables={"resilience_restore_timeline": f"<{max(newer.values())} or {timeline}>"},
         )
 
 
