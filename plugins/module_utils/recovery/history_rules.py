@@ -39,13 +39,13 @@ def newer(timeline: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
 def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
     """Whether enough witnesses have answered for the start of a primary.
 
-    Only its successor is sure to know that a primary was replaced, because a failover goes on without a silent
-    repository. With hosts that stay off, one member or all repositories must do.
+    A failover goes on without silent members and a silent repository, so these may have missed it. But one member is
+    the successor. And once the failover has ended, one repository has the new timeline.
     """
     members, repositories = (
         [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY)
     )
-    return all(members) or (impatient and (any(members) or (bool(repositories) and all(repositories))))
+    return all(members) or (impatient and bool(repositories) and all(repositories))
 
 
 def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[str]) -> list[Witness]:

@@ -172,7 +172,7 @@ def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:
         pytest.param([(None, None, 9, 9), (10, None, 9, 9)], 600, 1, id="the repositories missed the failover"),
         pytest.param([(None, None, 9, None), (None, None, 9, 10)], 0, 1, id="one repository missed the failover"),
         pytest.param([(None, None, 9, 9)], 0, 0, id="members that stay off need no person"),
-        pytest.param([(None, 9, None, None)], 0, 0, id="repositories that stay off need no person"),
+        pytest.param([(9, None, 9, None), (9, None, 9, 10)], 0, 1, id="a whole region missed the failover"),
     ],
 )
 def test_at_a_boot_the_guard_waits_for_enough_answers(guard: Guard, rounds: t.Any, patience: int, code: int) -> None:
