@@ -114,7 +114,7 @@ def test_site_creates_no_cluster_beside_the_backups_of_the_object_store(fresh_la
         refused = lab.play("site", tmp_path, seconds=SECONDS)
         assert f"{holders} backups of stanza lab" in refused.said, refused.said[-4000:]
         assert "fraiseql.resilience.restore" in refused.said
-    with lab.frozen("store-b"):
-        silent = lab.play("site", tmp_path, seconds=SECONDS)
+    lab.said("store-b", "systemctl kill --signal=STOP minio")
+    silent = lab.play("site", tmp_path, seconds=SECONDS)
     assert "it is unknown whether it has backups" in silent.said, silent.said[-4000:]
     assert [lab.said(member, "find /var/lib/postgresql -name pg_control") for member in lab.members] == ["", "", ""]
