@@ -21,7 +21,8 @@ options:
     required: true
   receiver:
     description: >-
-      C(host) is the repository host. C(kept) and C(rows) are what M(fraiseql.resilience.received_wal) returned there.
+      C(host) is the repository host. C(kept) is the folder that M(fraiseql.resilience.received_wal) returned there
+      after a repair, and C(read) is its result for O(fraiseql.resilience.received_wal#module:state=read).
     type: dict
     required: true
   histories:
@@ -60,14 +61,15 @@ def rows_set_aside(
     kept = [{**result, "name": name} for name, result in members.items()]
     forks = [fork for one in histories for fork in one.get("forks", [])]
     accepted = {timeline: why for one in histories for timeline, why in one.get("accepted", {}).items()}
-    folders = dict(receiver.get("rows", {}))
+    read = receiver.get("read", {})
+    folders = [{"kept": "the folder diverged"}] if read.get("failed") else list(read.get("folders", []))
     # Without a history of its own, pg_receivewal's old directory only has WAL that the primary has, too.
     kinds = [witness["kind"] for one in histories for witness in one.get("witnesses", [])]
     if receiver.get("kept") and history_rules.RECEIVER in kinds:
-        folders[receiver["kept"]] = None
-    about = {"name": receiver.get("host"), "timeline": max(accepted, key=int, default=None)}
+        folders.append({"kept": receiver["kept"]})
     kept += [
-        {**about, "kept": folder, "kept_rows": rows, "kept_changes": rows != 0} for folder, rows in folders.items()
+        {"name": receiver.get("host"), "kept_rows": None, "kept_changes": one.get("kept_rows") != 0, **one}
+        for one in folders
     ]
     return history_rules.set_aside(kept, forks, accepted, reason).as_dict()
 

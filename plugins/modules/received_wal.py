@@ -142,11 +142,13 @@ kept:
   returned: for set_aside and repaired
   type: str
   sample: /var/lib/fraiseql-resilience/received-wal/orders.kept-20261123T094100Z
-rows:
-  description: Number of rows that were written to C(rows.jsonl), by folder.
+folders:
+  description: Each folder that was read, the number of rows in its C(rows.jsonl), and the timeline of its WAL.
   returned: for read
-  type: dict
-  sample: {/var/lib/fraiseql-resilience/received-wal/orders/diverged/20261123T094100Z: 823}
+  type: list
+  elements: dict
+  sample:
+    - {kept: /var/lib/fraiseql-resilience/received-wal/orders/diverged/20261123T094100Z, kept_rows: 823, timeline: 2}
 segments:
   description: Names of the WAL segments that were written.
   returned: for delivered
@@ -211,13 +213,10 @@ def read(repository: dict[str, t.Any], repo: int, timeout: float, check_mode: bo
     receiver = repository.get("receiver")
     folders = receiver_rows.unread(Path(receiver["directory"])) if receiver else []
     if check_mode:
-        return {"changed": bool(folders), "rows": {}}
+        return {"changed": bool(folders), "folders": []}
     place = scratch.Place(repository["bin_dir"], repository["user"])
-    rows = {
-        str(folder): receiver_rows.read(folder, repository, place, repo=repo, timeout=timeout, run=run)
-        for folder in folders
-    }
-    return {"changed": bool(rows), "rows": rows}
+    found = [receiver_rows.read(folder, repository, place, repo=repo, timeout=timeout, run=run) for folder in folders]
+    return {"changed": bool(found), "folders": found}
 
 
 def main() -> None:

@@ -42,8 +42,8 @@ def unread(directory: Path) -> list[Path]:
 
 def read(
     folder: Path, repository: t.Mapping[str, t.Any], place: scratch.Place, *, repo: int, timeout: float, run: Runner
-) -> int:
-    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns the number of rows.
+) -> dict[str, t.Any]:
+    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns ``kept``, ``kept_rows`` and the WAL's ``timeline``.
 
     The folder belongs to pg_receivewal's user, so this function reads and writes its files as that user.
 
@@ -83,7 +83,7 @@ def read(
     unfinished = folder / f"{ROWS}.new"
     run(["tee", str(unfinished)], timeout=FILE_SECONDS, user=place.user, stdin=content)
     run(["mv", str(unfinished), str(folder / ROWS)], timeout=FILE_SECONDS, user=place.user)
-    return len(rows)
+    return {"kept": str(folder), "kept_rows": len(rows), "timeline": own[-1].timeline}
 
 
 def _link(folders: t.Sequence[Path], wal: Path) -> list[received_wal.Segment]:

@@ -51,7 +51,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstr
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
 STATE = Path("/var/lib/fraiseql-resilience/rejoin.json")
-#: Beside it: what a run has set aside, until the member streams. So the run that completes a rejoin judges these rows.
+#: Beside it: what a run has set aside. The playbook removes it once it has signed a verdict about these rows.
 UNREPORTED = "set-aside.json"
 #: A primary that does not answer for this many seconds is not only busy.
 BUSY_SECONDS = 120.0
@@ -178,7 +178,6 @@ def act(
         problem = _rewind(member, primary, timeouts["rewind"]) if method is Method.REWIND else None
         problem = problem or _follow(member, primary, timeouts["follow"])
         if problem is None:
-            owned_files.remove(STATE.with_name(UNREPORTED))
             return {**done, "method": method.value}
         if not problem.of_data:
             raise _not_following(member, problem, done)
@@ -187,7 +186,6 @@ def act(
         _restore(member, primary, timeouts)
         if problem := _follow(member, primary, timeouts["follow"]):
             raise _not_following(member, problem, done, "was restored but does not stream")
-        owned_files.remove(STATE.with_name(UNREPORTED))
     return {**done, "method": Method.RESTORE.value, "deferred": defer}
 
 
@@ -230,10 +228,14 @@ def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, 
 
 def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
     """What this run has set aside, or else what an earlier run has that did not end."""
-    place = STATE.with_name(UNREPORTED)
     if set_aside["kept_changes"]:
-        owned_files.write(place, json.dumps(set_aside) + "\n")
-    return {**set_aside, **json.loads(owned_files.read(place) or "{}")}
+        owned_files.write(STATE.with_name(UNREPORTED), json.dumps(set_aside) + "\n")
+    return {**set_aside, **unreported()}
+
+
+def unreported() -> dict[str, t.Any]:
+    """What a run has set aside, as the module's result describes it, until its evidence is signed."""
+    return dict(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "{}"))
 
 
 def _waits_for_standbys(member: t.Mapping[str, t.Any], run: Runner) -> bool:

@@ -93,6 +93,9 @@ def test_rows_that_are_set_aside_are_counted_and_judged(
 
 def test_commits_without_a_copy_and_rows_of_pg_receivewal_count_too() -> None:
     assert rows_set_aside({"a": {**KEPT, "kept": None}}, {}, [], "")["verdict"] == "unknown"
-    check = rows_set_aside({}, {"host": "repo-a", "kept": "/r.kept", "rows": {"/r/1": 3}}, [], "")
+    receiver = {"host": "repo-a", "read": {"folders": [{"kept": "/r/1", "kept_rows": 3, "timeline": 9}]}}
+    assert rows_set_aside({}, receiver, [{"accepted": {"9": "dark"}}], "")["verdict"] == "passed"
+    assert rows_set_aside({}, {"host": "repo-a", "read": {"failed": True}}, [], "")["verdict"] == "unknown"
+    check = rows_set_aside({}, receiver, [{"accepted": {"3": "an earlier failover"}}], "")
     assert check["verdict"] == "unknown" and check["reason"].startswith("3 rows are set aside in /r/1 on repo-a")
     assert rows_set_aside({"a": {"kept": None}}, {"kept": "/r.kept"}, [], "")["reason"] == "no row was set aside"
