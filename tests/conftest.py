@@ -21,8 +21,8 @@ os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """`make acceptance` names the file for its verdicts."""
-    if path := os.environ.get("RESILIENCE_VERDICTS"):
+    """`make acceptance` names the file for its verdicts. Workers report to the main process, which alone writes."""
+    if (path := os.environ.get("RESILIENCE_VERDICTS")) and not hasattr(config, "workerinput"):
         import verdicts
 
         config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP)))

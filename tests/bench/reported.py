@@ -45,6 +45,8 @@ CASES = {
     "first-hour-3": "failover with two members and the defaults",
 }
 OBSTACLES = "tests/acceptance/test_reported_switchover.py::test_an_obstacle_leaves_a_primary"
+#: For counts. A second lab would disturb a measurement of time.
+TWO_LABS = ("--numprocesses=2", "--maxschedchunk=1")
 #: Timeout in seconds for the tests of one figure.
 TIMEOUT = 4 * 3600.0
 
@@ -56,7 +58,7 @@ def handled(found: t.Sequence[Tried]) -> set[str]:
 
 
 def cases_handled(bench: Bench) -> Samples:
-    good = handled(run(bench, "-m", "reported", "tests/unit", "tests/security", "tests/acceptance"))
+    good = handled(run(bench, *TWO_LABS, "-m", "reported", "tests/unit", "tests/security", "tests/acceptance"))
     for case in sorted(CASES.keys() - good):
         print(f"  not handled: {case}: {CASES[case]}", flush=True)
     return {"reported_cases_handled": len(good)}
@@ -67,7 +69,7 @@ def cases(_bench: Bench) -> Samples:
 
 
 def cells_right(bench: Bench) -> Samples:
-    found = run(bench, "tests/acceptance/test_missing_parts.py")
+    found = run(bench, *TWO_LABS, "tests/acceptance/test_missing_parts.py")
     return {"missing_part_cells": sum(not one.missed for one in found)}
 
 
