@@ -4,7 +4,7 @@
 """A recovery needs only the parts that it uses: each operation, with one other part off or hanging.
 
 An operation must reach its goal. Only the cells in MAY_REFUSE may refuse instead: at once, without a change, and with
-advice that reaches the goal when the part is back. `make bench ONLY=missing_parts` counts the cells.
+advice that reaches the goal. `make bench ONLY=missing_parts` counts the cells.
 """
 
 from __future__ import annotations
@@ -24,6 +24,7 @@ from lab_hosts import FROZEN_SECONDS, Lab, eventually
 
 #: A refusal, `status` and `detect` must not wait for the part that is missing.
 AT_ONCE_SECONDS = 90
+VARIABLE = re.compile(r"resilience_\w+")
 KEPT = "SELECT string_agg(word, ' ' ORDER BY word) FROM {}"
 
 
@@ -109,7 +110,8 @@ def serves(scene: Scene, member: str, table: str = "kept") -> bool:
     commit = "cd / && timeout 20 runuser -u postgres -- psql -X shop -c 'CREATE TABLE written (); DROP TABLE written'"
     if scene.lab.on(member).run(commit).rc != 0:
         return False
-    return scene.sql(member, KEPT.format(table), "shop") == [["one two"]]
+    kept = scene.lab.on(member).run("cd / && runuser -u postgres -- psql -XAt shop -c %s", KEPT.format(table))
+    return kept.stdout.strip() == "one two"
 
 
 def near_standby_serves(scene: Scene) -> bool:
@@ -177,12 +179,16 @@ def test_an_operation_works_or_refuses_at_once(scene: Scene, operation: str, par
         if reached(scene):
             assert "Nothing was changed" not in done.stdout + done.stderr
             return
-    assert (operation, part) in MAY_REFUSE, done.stdout[-3000:]
-    assert took < AT_ONCE_SECONDS
-    assert "Nothing was changed" in done.stdout + done.stderr
-    for advised in following.advised_by(command, done.stdout)[-1:]:
-        if "<" not in advised.command:  # a reason for a loss is not needed once the part is back
-            following.follow(scene, advised.command)
+        assert (operation, part) in MAY_REFUSE, done.stdout[-3000:]
+        assert took < AT_ONCE_SECONDS
+        assert "Nothing was changed" in done.stdout + done.stderr
+        advised = following.advised_by(command, done.stdout)[-1].command
+        # The same playbook with one more variable promises to do without the part.
+        if following.aim(advised) == operation and set(VARIABLE.findall(advised)) - set(VARIABLE.findall(command)):
+            following.follow(scene, advised)
+            assert reached(scene)
+            return
+    following.follow(scene, advised)
     if not reached(scene):
         following.follow(scene, command)
         assert reached(scene)
