@@ -88,7 +88,7 @@
       fraiseql.resilience.require:
         that: silent | length == 0
         message: >-
-          {{ silent | join(', ') }} do not answer, and a restore must stop every member before it replaces data
+          There is no answer from {{ silent | join(' and ') }}, and a restore must stop every member before it replaces data
         next_step: >-
           repair the connection to {{ silent | join(' and ') }}, or fence that host and remove it from the inventory, then run this
           command again

@@ -18,7 +18,11 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import monotonic_ns, poll, utc_now
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    InputError,
+    RefusedError,
+    UnknownError,
+)
 
 NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,30}")
 #: Seconds between two reads of the status file.
@@ -106,6 +110,7 @@ class ProbeControl:
 
         :param settings: options of the run, and ``connection``: libpq parameters.
         :raises InputError: the probe already runs with other settings.
+        :raises RefusedError: each attempt failed, so nothing was written. The probe is stopped.
         :raises UnknownError: a client got no commit acknowledged within ``timeout`` seconds. The probe is stopped.
         """
         wanted = {
@@ -174,9 +179,11 @@ class ProbeControl:
         status = self.status()
         return True if status and status["run"] == run_id and all(status["acked_ns"]) else None
 
-    def _without_ack(self, error: UnknownError) -> UnknownError:
+    def _without_ack(self, error: UnknownError) -> RefusedError | UnknownError:
         status = self.status() or {}
         said = status.get("last_error") or "none"
+        if [outcome for outcome, count in status.get("outcomes", {}).items() if count] == ["failed"]:
+            return RefusedError(f"the probe cannot commit through the gateway: {said}", next_playbook="detect")
         return UnknownError(
             f"the probe did not start: {error.message}; outcomes {status.get('outcomes')}, last error: {said}",
             next_shell=f"journalctl --no-pager --lines 50 --unit {self.unit}",

@@ -13,7 +13,11 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    InputError,
+    RefusedError,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.control import ProbeControl
 
 SECOND = 1_000_000_000
@@ -109,6 +113,15 @@ def test_a_probe_that_cannot_commit_is_stopped_with_its_reason(tmp_path: Path) -
         control(host).start(SETTINGS, check_mode=False, timeout=0.05)
     assert host.running is False
     assert "journalctl" in str(caught.value.next_step)
+
+
+def test_a_probe_whose_attempts_all_failed_has_changed_nothing(tmp_path: Path) -> None:
+    class Refused(Host):
+        def says(self, **changes: t.Any) -> None:
+            super().says(outcomes={"acked": 0, "failed": 9, "unknown": 0}, **changes)
+
+    with pytest.raises(RefusedError, match="through the gateway: no primary"):
+        control(Refused(tmp_path, acked=[None])).start(SETTINGS, check_mode=False, timeout=0.05)
 
 
 def test_a_message_of_an_earlier_run_does_not_count(tmp_path: Path) -> None:
