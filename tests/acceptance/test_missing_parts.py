@@ -148,9 +148,6 @@ MAY_REFUSE = {
 @pytest.fixture
 def scene(fresh_lab: Lab, tmp_path: Path) -> t.Iterator[Scene]:
     with following.staged(fresh_lab, tmp_path) as staged:
-        staged.sql("primary", "CREATE ROLE shop")
-        staged.sql("primary", "CREATE DATABASE shop OWNER shop")
-        staged.sql("primary", "SET ROLE shop; CREATE TABLE kept AS SELECT unnest(ARRAY['one', 'two']) AS word", "shop")
         yield staged
 
 
@@ -170,6 +167,9 @@ def errors(done: subprocess.CompletedProcess[str]) -> str:
 @pytest.mark.parametrize("part", PARTS)
 @pytest.mark.parametrize("operation", OPERATIONS)
 def test_an_operation_works_or_refuses_at_once(scene: Scene, operation: str, part: str) -> None:
+    scene.sql("primary", "CREATE ROLE shop")
+    scene.sql("primary", "CREATE DATABASE shop OWNER shop")
+    scene.sql("primary", "SET ROLE shop; CREATE TABLE kept AS SELECT unnest(ARRAY['one', 'two']) AS word", "shop")
     need, reached = OPERATIONS[operation]
     command = following.command(scene, following.play(operation, **need(scene)))
     with PARTS[part].missing(scene):
