@@ -87,7 +87,3 @@
         required_phases: [t9, t10, t11]
         not_tested:
           - "A switchover, because the primary already was in its region"
-
-    - name: Check that no acknowledged row has left the database
-      ansible.builtin.include_tasks: tasks/rows_accepted.yml
-      when: not hostvars.localhost.failback_nested

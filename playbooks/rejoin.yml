@@ -39,11 +39,10 @@
     - name: Check that the rejoin gives up no newer history
       ansible.builtin.include_tasks: tasks/history_checked.yml
 
-    # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing. And a killed run may
-    # have set rows aside without a verdict.
-    - name: Find members whose rejoin is incomplete
+    # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing.
+    - name: Find new hosts whose setup is incomplete
       fraiseql.resilience.shell_info:
-        cmd: if [ -e /var/lib/fraiseql-resilience/incomplete ] || [ -e /var/lib/fraiseql-resilience/set-aside.json ]; then echo incomplete; fi
+        cmd: if [ -e /var/lib/fraiseql-resilience/incomplete ]; then echo incomplete; fi
       delegate_to: "{{ item.name }}"
       loop: "{{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers') }}"
       loop_control:

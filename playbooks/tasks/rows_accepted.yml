@@ -1,12 +1,5 @@
 ---
 # Included once the evidence is sealed. Fails a run that has set rows aside whose loss no person has accepted.
-- name: rows_accepted | Record on the members that their rows have a verdict
-  fraiseql.resilience.owned_files:
-    files:
-      - {dest: /var/lib/fraiseql-resilience/set-aside.json, state: absent}
-  delegate_to: "{{ item }}"
-  loop: "{{ hostvars.localhost.set_aside_on | default([]) }}"
-
 - name: rows_accepted | Check that no acknowledged row has left the database
   fraiseql.resilience.require:
     that: doubtful | length == 0

@@ -1,16 +1,16 @@
 ---
 # Included on the observer after a rejoin. Needs: returning, history, histories, repaired, only_received. Sets on localhost:
-# set_aside_checks, for the evidence of this run; set_aside_on, the members with such rows.
+# set_aside_checks, for the evidence of this run.
 - name: rows_counted | Judge the rows that were set aside
   ansible.builtin.set_fact:
     set_aside: >-
-      {{ results | fraiseql.resilience.rows_set_aside(receiver, [history] + histories.results, resilience_accept_loss | default('', true)) }}
+      {{ dict(returning | zip(returning | map('extract', hostvars) | map(attribute='back', default={})))
+         | fraiseql.resilience.rows_set_aside(receiver, [history] + histories.results, resilience_accept_loss | default('', true)) }}
   vars:
-    results: &results "{{ dict(returning | zip(returning | map('extract', hostvars) | map(attribute='back', default={}))) }}"
     receiver:
       host: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default(['']) | first }}"
       kept: "{{ repaired.kept | default(none) }}"
-      read: "{{ only_received }}"
+      rows: "{{ only_received.rows | default({}) }}"
 
 - name: rows_counted | Show how many rows were set aside, and where
   ansible.builtin.debug:
@@ -20,14 +20,5 @@
 - name: rows_counted | Store the verdict about these rows for the evidence
   ansible.builtin.set_fact:
     set_aside_checks: "{{ [set_aside] if resilience_scenario is not defined else [] }}"
-    set_aside_on: >-
-      {{ results | dict2items | selectattr('value.kept_changes', 'defined') | selectattr('value.kept_changes')
-         | map(attribute='key') }}
-  vars:
-    results: *results
   delegate_to: localhost
   delegate_facts: true
-
-- name: rows_counted | Leave the verdict about these rows to the drill
-  ansible.builtin.include_tasks: rows_accepted.yml
-  when: resilience_scenario is defined

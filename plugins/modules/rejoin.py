@@ -157,7 +157,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     primary = upstream.Primary.of(member, given["primary"], given["user"], run=run)
     decision = rejoin.plan(member, primary, accept_loss=bool(given["accept_loss"]))
     if decision.method in (Method.BUILD, Method.NONE):
-        return {"changed": False, **decision.as_dict(), **rejoin.unreported()}
+        return {"changed": False, **decision.as_dict()}
     if given["restore"] == "now":
         # The run that deferred the restore has saved the member's own rows.
         decision = Decision(Method.RESTORE, decision.reason)

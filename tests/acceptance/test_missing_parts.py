@@ -56,9 +56,9 @@ def stopped(host: str, *units: str) -> following.Fault:
 PARTS = {
     "repository_1": Part(hangs("repo-a"), "repo-a|repository 1", "repository_lost"),
     "repository_2": Part(hangs("store-b"), "store-b|repository 2", "store_unreachable"),
-    "pg_receivewal": Part(stopped("repo-a", "resilience-receivewal"), "pg_receivewal", "receiver_lost"),
+    "pg_receivewal": Part(stopped("repo-a", "resilience-receivewal"), "pg_receivewal|a-receiver", "receiver_lost"),
     "standby": Part(hangs("pg-b1"), "pg-b1", "standby_lost"),
-    "gateway": Part(stopped("observer", "pgbouncer", "haproxy"), "gateway|PgBouncer", "gateway_down"),
+    "gateway": Part(stopped("observer", "pgbouncer", "haproxy"), "gateway|port 6432", "gateway_down"),
 }
 
 
