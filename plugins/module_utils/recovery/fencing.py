@@ -136,7 +136,7 @@ def by_host(member: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, 
     :raises UnknownError: the unit could not be masked, or a process still runs.
     """
     name = member["name"]
-    done = MARK.exists() and _masked(member, run) and not _living(member)
+    done = MARK.exists() and is_masked(member, run) and not _living(member)
     if check_mode or done:
         return not done, f"PostgreSQL {'does not run' if done else 'would be stopped and masked'} on {name}"
     marked = _mark()
@@ -172,7 +172,7 @@ def by_host(member: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, 
 
 def undo_host(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) -> tuple[bool, str]:
     """Unmask the unit and remove the mark, so that the member can be started again."""
-    changed = _masked(member, run) or MARK.exists()
+    changed = is_masked(member, run) or MARK.exists()
     if changed and not check_mode:
         run(["systemctl", "unmask", member["unit"]], timeout=10)
         run(["systemctl", "unmask", "--runtime", member["unit"]], timeout=10)
@@ -189,7 +189,7 @@ def _mark() -> bool:
     return True
 
 
-def _masked(member: t.Mapping[str, t.Any], run: Runner) -> bool:
+def is_masked(member: t.Mapping[str, t.Any], run: Runner) -> bool:
     answer = run(["systemctl", "is-enabled", member["unit"]], timeout=10, check=False)
     return answer.stdout.startswith("masked")
 

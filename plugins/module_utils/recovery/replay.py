@@ -166,7 +166,7 @@ def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) ->
     :raises RecoveryDied: the server stopped earlier.
     """
     _set(member, {"hot_standby": "off", "recovery_target_lsn": lsn, "recovery_target_action": "shutdown"})
-    log, settle = _log(member, run), Deadline(5)
+    log, settle, masked = _log(member, run), Deadline(5), fencing.is_masked(vars(member), run)
     start(member, run=run)
 
     def passed() -> bool | None:
@@ -181,6 +181,8 @@ def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) ->
 
     poll(passed, timeout=timeout, interval=POLL_SECONDS, what=f"{member.name} has replayed WAL up to {lsn}")
     run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
+    if masked:  # With Patroni, the unit stays masked.
+        run(["systemctl", "mask", member.unit], timeout=10)
     demotion.forget_target(Path(member.data_dir))
 
 

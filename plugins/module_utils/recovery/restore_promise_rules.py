@@ -93,7 +93,9 @@ def _demand_not_replaced(before: Before) -> None:
     timeline, foreign = before.window["target"]["timeline"], {one["repo"] for one in before.window["unusable"]}
     known = {one["name"]: one["timeline"] for one in before.cluster["members"] if before.cluster["primary"]}
     known |= {
-        f"repository {one['repo']}": one["newest"] for one in before.window["timelines"] if one["repo"] not in foreign
+        f"repository {one['repo']}": max([one["newest"] or 0, *one["aside"]])
+        for one in before.window["timelines"]
+        if one["repo"] not in foreign
     }
     if newer := {name: number for name, number in known.items() if (number or 0) > timeline}:
         holders = ", ".join(f"{name} has timeline {number}" for name, number in newer.items())

@@ -19,7 +19,7 @@ NEWEST = {"type": "default", "target": "", "timeline": None, "without_repository
 WINDOW = {
     "target": {"timeline": 2, "last_record": "0/4000100", "end_lsn": "0/5000000"},
     "unusable": [],
-    "timelines": [{"repo": 1, "newest": 2}],
+    "timelines": [{"repo": 1, "newest": 2, "aside": [1]}],
 }
 BEFORE = rules.Before({"primary": None, "members": []}, NEWEST, WINDOW, {}, SERVING, rules.READY, "")
 TIME = "2026-11-23 09:41:00+00"
@@ -59,8 +59,11 @@ def test_the_newest_state_is_not_that_of_a_replaced_primary() -> None:
 
 @pytest.mark.parametrize("primary", ["pg-a1", None])
 @pytest.mark.parametrize("reason", ["", "the region is dark"])
-def test_a_later_timeline_that_only_a_repository_has_needs_a_choice(primary: str | None, reason: str) -> None:
-    window = WINDOW | {"timelines": [{"repo": 1, "newest": 2}, {"repo": 2, "newest": 3}]}
+@pytest.mark.parametrize("archived", [{"newest": 3, "aside": []}, {"newest": 2, "aside": [3]}])
+def test_a_later_timeline_that_only_a_repository_has_needs_a_choice(
+    primary: str | None, reason: str, archived: dict[str, t.Any]
+) -> None:
+    window = WINDOW | {"timelines": [*WINDOW["timelines"], {"repo": 2, **archived}]}
     before = changed(cluster={"primary": primary, "members": []}, window=window, accept_loss=reason)
     with pytest.raises(RefusedError, match="follow timeline 2, but repository 2 has timeline 3"):
         rules.promise(before)
