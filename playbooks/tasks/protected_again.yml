@@ -29,7 +29,9 @@
   vars:
     observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
     tolerated: *tolerated
-  when: cluster.primary is not none and (cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0)
+  when:
+    - cluster.engine == 'manual' and cluster.primary is not none
+    - cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0
 
 - name: protected_again | Check that the cluster has healthy standbys
   fraiseql.resilience.require:

@@ -100,7 +100,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import obstacle
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 
+#: Older lines of a log may be about a cause that has been repaired.
+RECENT_LINES = 30
 #: Seconds between two readings of the configuration.
 INTERVAL = 0.2
 #: The condition for a change of the shared configuration, as the timeout message names it.
@@ -142,9 +145,10 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 
 def demand_curable(member: dict[str, t.Any]) -> None:
     """:raises RefusedError: the member's log shows a cause that new data would not remove."""
-    # Without a logging collector, PostgreSQL writes into Patroni's journal.
+    # Without a logging collector, PostgreSQL writes into Patroni's journal. A standby tries again every five seconds.
     journal = ["journalctl", f"--unit={member['unit']}", "--since=-1min", "--output=cat"]
-    found = obstacle(run(journal, timeout=10, check=False).stdout)
+    collected = ServerLog.of(member, run).tail().splitlines()[-RECENT_LINES:]
+    found = obstacle("\n".join([run(journal, timeout=10, check=False).stdout, *collected]))
     if found.lasts and not found.of_data:
         raise RefusedError(
             f"{member['name']} does not stream, and a rebuild would not help: {found.reason}",

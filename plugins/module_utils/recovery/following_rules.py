@@ -17,9 +17,10 @@ OF_DATA = re.compile(
 )
 #: The host, its settings or its login are the cause, and waiting does not help. A restored member would fail, too.
 OF_HOST = re.compile(
-    r"insufficient parameter settings|is a lower setting than on the primary|authentication failed"
-    r"|no pg_hba\.conf entry|no password supplied"
-    r"|certificate verify failed|No space left on device|is behind recovery timeline"
+    r"insufficient parameter settings|is a lower setting than on the primary"
+    r"|No space left on device|is behind recovery timeline"
+    # The log also has the refused logins of the standby's own clients.
+    r"|connection to server .*(?:authentication failed|no pg_hba\.conf entry|no password supplied|verify failed)"
 )
 #: The primary may accept the standby at its next attempt.
 PASSING = re.compile(r"could not connect to the primary server")

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, server_log
 from ansible_collections.fraiseql.resilience.plugins.modules import patroni
 
 LED = {"members": [{"name": "pg-a1", "role": "leader", "state": "running"}]}
@@ -52,7 +52,9 @@ def given(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, t.Any]:
     descriptor = tmp_path / "member.json"
     tls = {"port": 8009, "ca": "ca", "cert": "cert", "key": "key"}
     member = {"name": "pg-a1", "address": "pg-a1", "cluster": "orders", "os_user": "postgres", "patroni": tls}
-    descriptor.write_text(json.dumps({**member, "unit": "patroni.service"}), encoding="utf-8")
+    member |= {"unit": "patroni.service", "data_dir": str(tmp_path)}
+    descriptor.write_text(json.dumps(member), encoding="utf-8")
+    monkeypatch.setattr(server_log, "path_of", lambda _member: str(tmp_path / "server.log"))
     return {"token": "T", "candidate": "pg-a2", "deadline": 60.0, "timeout": 60.0, "descriptor": str(descriptor)}
 
 
@@ -105,11 +107,14 @@ def test_a_restart_is_always_requested(
     assert api.changes == [change]
 
 
+@pytest.mark.parametrize("collected", [False, True])
 def test_a_member_whose_host_is_the_cause_is_not_rebuilt(
-    given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch
+    given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch, collected: bool
 ) -> None:
-    api, journal = rest({}), 'FATAL:  password authentication failed for user "replicator"'
-    monkeypatch.setattr(patroni, "run", lambda *_given, **_more: types.SimpleNamespace(stdout=journal))
+    api, line = rest({}), 'connection to server at "pg-a2" failed: FATAL:  password authentication failed for user "r"'
+    Path(given["descriptor"]).with_name("server.log").write_text(line if collected else "", encoding="utf-8")
+    journal = types.SimpleNamespace(stdout="" if collected else line)
+    monkeypatch.setattr(patroni, "run", lambda *_given, **_more: journal)
     with pytest.raises(RefusedError, match="password authentication failed"):
         patroni.act({**given, "state": "reinitialized"}, False)
     assert api.changes == []
