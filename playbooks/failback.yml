@@ -74,7 +74,7 @@
       vars:
         outage_expected: false
         failures_allowed: false
-        more_checks: "{{ hostvars.localhost.set_aside_checks }}"
+        more_checks: "{{ hostvars.localhost.set_aside.checks }}"
         required_phases: [t9, t10, t11]
         not_tested: >-
           {{ ["The outage and the lost rows of the region's loss: see the evidence of the failover"] + plan.not_tested | default([]) }}
@@ -83,7 +83,7 @@
       ansible.builtin.include_tasks: tasks/service_proven.yml
       when: not switchover_needed and not hostvars.localhost.failback_nested
       vars:
-        more_checks: "{{ hostvars.localhost.set_aside_checks }}"
+        more_checks: "{{ hostvars.localhost.set_aside.checks }}"
         required_phases: [t9, t10, t11]
         not_tested:
           - "A switchover, because the primary already was in its region"

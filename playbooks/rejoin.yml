@@ -193,10 +193,6 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
-    - name: Save rows that exist only in the WAL of pg_receivewal
-      ansible.builtin.include_tasks: tasks/received_rows_read.yml
-      when: not ansible_check_mode
-
     - name: Count the rows that this run has set aside
       ansible.builtin.include_tasks: tasks/rows_counted.yml
       when: not ansible_check_mode
@@ -234,7 +230,7 @@
       fraiseql.resilience.evidence:
         state: sealed
         report:
-          checks: "{{ [streams] + hostvars.localhost.set_aside_checks }}"
+          checks: "{{ [streams] + hostvars.localhost.set_aside.checks }}"
           not_tested: >-
             {{ ['Whether clients noticed that members were missing']
                + (['Archiving, because ' ~ silent_repositories | join(' and ') ~ ' gave no answer'] if silent_repositories else [])

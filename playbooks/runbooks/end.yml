@@ -27,7 +27,7 @@
         state: sealed
         operation: respond
         report:
-          checks: "{{ [done] + hostvars.localhost.set_aside_checks | default([]) }}"
+          checks: "{{ [done] + hostvars.localhost.set_aside.checks | default([]) }}"
           not_tested: >-
             {{ ["Whether clients are served. The runbook's verify.yml checks this"] + left_untested | default([]) }}
       vars:

@@ -93,6 +93,9 @@
            | combine({'patroni': cluster.patroni.version} if cluster.patroni else {}) }}
   register: sealed
 
+- name: judged | Record that the rows of a rejoin have a verdict
+  ansible.builtin.import_tasks: rows_reported.yml
+
 - name: judged | Copy the evidence to the repository host
   ansible.builtin.import_tasks: evidence_copies.yml
   vars:

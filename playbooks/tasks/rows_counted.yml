@@ -1,24 +1,44 @@
 ---
-# Included on the observer after a rejoin. Needs: returning, history, histories, repaired, only_received. Sets on localhost:
-# set_aside_checks, for the evidence of this run.
+# Included on the observer after a rejoin. Counts and judges the rows that this run, or a run without a verdict, has set aside. Needs:
+# cluster, history, histories, history_unasked, repaired. Sets on localhost: set_aside, for the evidence and for rows_reported.yml.
+- name: rows_counted | Read which rows the members have set aside
+  fraiseql.resilience.shell_info:
+    cmd: if [ -e {{ record }} ]; then cat {{ record }}; else echo []; fi
+  vars:
+    record: /var/lib/fraiseql-resilience/set-aside.json
+  delegate_to: "{{ item }}"
+  loop: "{{ cluster.members | selectattr('ssh_answers') | map(attribute='name') | difference(hostvars.localhost.rejoined.unreachable) }}"
+  register: on_members
+
+# Where a member's disks are lost, only pg_receivewal's WAL proves its rows. With Patroni, pg_receivewal confirms no commit.
+- name: rows_counted | Save rows that exist only in the WAL of pg_receivewal
+  fraiseql.resilience.received_wal:
+    state: read
+    known_forks: "{{ on_members.results | map(attribute='stdout') | map('from_json') | flatten | map(attribute='fork_lsn') }}"
+  # Ansible evaluates this host even if it skips the task.
+  delegate_to: &repository "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
+  register: only_received
+  when: cluster.engine == 'manual' and groups['resilience_repositories_' ~ resilience_cluster] | default([]) | difference(history_unasked) | length > 0
+
 - name: rows_counted | Judge the rows that were set aside
   ansible.builtin.set_fact:
-    set_aside: >-
-      {{ dict(returning | zip(returning | map('extract', hostvars) | map(attribute='back', default={})))
-         | fraiseql.resilience.rows_set_aside(receiver, [history] + histories.results, resilience_accept_loss | default('', true)) }}
+    set_aside: "{{ judged_rows | combine({'checks': [judged_rows.check] if resilience_scenario is not defined else []}) }}"
   vars:
+    judged_rows: >-
+      {{ dict(on_members.results | map(attribute='item') | zip(on_members.results | map(attribute='stdout') | map('from_json')))
+         | fraiseql.resilience.rows_set_aside(receiver, [history] + histories.results, resilience_accept_loss | default('', true)) }}
     receiver:
-      host: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default(['']) | first }}"
+      host: *repository
       kept: "{{ repaired.kept | default(none) }}"
-      rows: "{{ only_received.rows | default({}) }}"
+      folders: "{{ only_received.folders | default([]) }}"
+  delegate_to: localhost
+  delegate_facts: true
 
 - name: rows_counted | Show how many rows were set aside, and where
   ansible.builtin.debug:
-    msg: "{{ set_aside.reason }}"
+    msg: "{{ hostvars.localhost.set_aside.check.reason }}"
 
 # A drill knows from its ledger which rows were acknowledged.
-- name: rows_counted | Store the verdict about these rows for the evidence
-  ansible.builtin.set_fact:
-    set_aside_checks: "{{ [set_aside] if resilience_scenario is not defined else [] }}"
-  delegate_to: localhost
-  delegate_facts: true
+- name: rows_counted | Leave the verdict about these rows to the drill
+  ansible.builtin.import_tasks: rows_reported.yml
+  when: resilience_scenario is defined

@@ -16,13 +16,13 @@ description:
 positional: _input
 options:
   _input:
-    description: By member, the result of M(fraiseql.resilience.rejoin).
+    description: By member, the results of M(fraiseql.resilience.rejoin) that have no verdict yet.
     type: dict
     required: true
   receiver:
     description: >-
-      C(host) is the repository host. C(kept) is the folder that M(fraiseql.resilience.received_wal) returned there
-      after a repair, and C(read) is its result for O(fraiseql.resilience.received_wal#module:state=read).
+      C(host) is the repository host. C(kept) and C(folders) are what M(fraiseql.resilience.received_wal) returned
+      there.
     type: dict
     required: true
   histories:
@@ -39,12 +39,14 @@ options:
 EXAMPLES = r"""
 - name: Show the rows that were set aside
   ansible.builtin.debug:
-    msg: "{{ ({'pg-a1': back} | fraiseql.resilience.rows_set_aside({}, [], '')).reason }}"
+    msg: "{{ ({'pg-a1': [back]} | fraiseql.resilience.rows_set_aside({}, [], '')).check.reason }}"
 """
 
 RETURN = r"""
 _value:
-  description: A check for the evidence, with C(name), C(verdict) and C(reason).
+  description:
+    - C(check) is for the evidence, with C(name), C(verdict) and C(reason).
+    - C(reported) lists each C(host) and C(file) for M(fraiseql.resilience.owned_files), once the evidence is signed.
   type: dict
 """
 
@@ -54,24 +56,32 @@ Record = t.Mapping[str, t.Any]
 
 
 def rows_set_aside(
-    members: t.Mapping[str, Record], receiver: Record, histories: t.Sequence[Record], reason: str
-) -> dict[str, str]:
-    from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import history_rules
+    members: t.Mapping[str, t.Sequence[Record]], receiver: Record, histories: t.Sequence[Record], reason: str
+) -> dict[str, t.Any]:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+        history_rules,
+        receiver_rows,
+        rejoin,
+    )
 
-    kept = [{**result, "name": name} for name, result in members.items()]
+    kept = [{**one, "name": name} for name, records in members.items() for one in records]
     forks = [fork for one in histories for fork in one.get("forks", [])]
     accepted = {timeline: why for one in histories for timeline, why in one.get("accepted", {}).items()}
-    read = receiver.get("read", {})
-    folders = [{"kept": "the folder diverged"}] if read.get("failed") else list(read.get("folders", []))
+    folders = receiver.get("folders", [])
+    forks += [one["fork_lsn"] for one in folders]
+    received = [one for one in folders if one["fork_lsn"] not in {own["fork_lsn"] for own in kept}]
     # Without a history of its own, pg_receivewal's old directory only has WAL that the primary has, too.
     kinds = [witness["kind"] for one in histories for witness in one.get("witnesses", [])]
     if receiver.get("kept") and history_rules.RECEIVER in kinds:
-        folders.append({"kept": receiver["kept"]})
-    kept += [
-        {"name": receiver.get("host"), "kept_rows": None, "kept_changes": one.get("kept_rows") != 0, **one}
-        for one in folders
-    ]
-    return history_rules.set_aside(kept, forks, accepted, reason).as_dict()
+        received.append({"kept": receiver["kept"], "kept_rows": None})
+    kept += [{**one, "name": receiver["host"], "kept_changes": one["kept_rows"] != 0} for one in received]
+    record = {"dest": str(rejoin.STATE.with_name(rejoin.UNREPORTED)), "state": "absent"}
+    marks = [{"dest": f"{one['kept']}/{receiver_rows.REPORTED}", "content": ""} for one in folders]
+    return {
+        "check": history_rules.set_aside(kept, forks, accepted, reason).as_dict(),
+        "reported": [{"host": name, "file": record} for name, records in members.items() if records]
+        + [{"host": receiver["host"], "file": mark} for mark in marks],
+    }
 
 
 class FilterModule:

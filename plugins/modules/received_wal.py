@@ -35,7 +35,7 @@ options:
         same as V(set_aside).
       - V(read) reads the rows in WAL that no primary has. pg_receivewal keeps such WAL in folders of its own. For each
         folder, the module restores a backup from before the fork to a temporary place, replays the WAL, and writes the
-        rows to C(rows.jsonl) in that folder.
+        rows to C(rows.jsonl) in that folder. It leaves out folders with a file C(reported).
     type: str
     required: true
     choices: [measured, taken, delivered, set_aside, detached, attached, repaired, read]
@@ -68,6 +68,11 @@ options:
     description: Seconds that V(read) may take for each folder.
     type: float
     default: 86400
+  known_forks:
+    description: V(read) skips the WAL after these positions (LSN), because a member has kept its rows.
+    type: list
+    elements: str
+    default: []
   packed:
     description: Return value C(packed) of V(taken), for V(delivered).
     type: str
@@ -143,12 +148,15 @@ kept:
   type: str
   sample: /var/lib/fraiseql-resilience/received-wal/orders.kept-20261123T094100Z
 folders:
-  description: Each folder that was read, the number of rows in its C(rows.jsonl), and the timeline of its WAL.
+  description: Each folder, the number of rows in its C(rows.jsonl) or a C(problem), and where its WAL begins.
   returned: for read
   type: list
   elements: dict
   sample:
-    - {kept: /var/lib/fraiseql-resilience/received-wal/orders/diverged/20261123T094100Z, kept_rows: 823, timeline: 2}
+    - kept: /var/lib/fraiseql-resilience/received-wal/orders/diverged/20261123T094100Z
+      kept_rows: 823
+      fork_lsn: 0/5000148
+      timeline: 2
 segments:
   description: Names of the WAL segments that were written.
   returned: for delivered
@@ -188,7 +196,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         kept = received_wal.set_aside(repository, check_mode=check_mode, run=run)
         return {"changed": kept is not None, "kept": kept}
     if given["state"] == "read":
-        return read(repository, given["repo"], given["timeout"], check_mode)
+        return read(repository, given, check_mode)
     if given["state"] == "repaired":
         changed, kept = received_wal.repair(repository, check_mode=check_mode, run=run)
         return {"changed": changed, "kept": kept}
@@ -209,14 +217,23 @@ def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
     return {"changed": False, **found, **taken}
 
 
-def read(repository: dict[str, t.Any], repo: int, timeout: float, check_mode: bool) -> dict[str, t.Any]:
+def read(repository: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     receiver = repository.get("receiver")
-    folders = receiver_rows.unread(Path(receiver["directory"])) if receiver else []
-    if check_mode:
-        return {"changed": bool(folders), "folders": []}
     place = scratch.Place(repository["bin_dir"], repository["user"])
-    found = [receiver_rows.read(folder, repository, place, repo=repo, timeout=timeout, run=run) for folder in folders]
-    return {"changed": bool(found), "folders": found}
+    found, changed = [], False
+    for folder in receiver_rows.unreported(Path(receiver["directory"])) if receiver else []:
+        one = {"kept": str(folder), "kept_rows": None, **receiver_rows.about(folder, place.user, run)}
+        wanted = one["fork_lsn"] not in given["known_forks"]
+        if wanted and not check_mode:
+            try:
+                one["kept_rows"] = receiver_rows.read(
+                    folder, repository, place, repo=given["repo"], timeout=given["timeout"], run=run
+                )
+            except ResilienceError as error:
+                one["problem"] = error.as_result()["msg"]
+        found.append(one)
+        changed = changed or wanted
+    return {"changed": changed, "folders": found}
 
 
 def main() -> None:
@@ -231,6 +248,7 @@ def main() -> None:
             "seconds": {"type": "float", "default": 300},
             "repo": {"type": "int", "default": 1},
             "timeout": {"type": "float", "default": 86400},
+            "known_forks": {"type": "list", "elements": "str", "default": []},
             "packed": {"type": "str", "no_log": True},
             "require_lsn": {"type": "str"},
             "descriptor": {"type": "path"},

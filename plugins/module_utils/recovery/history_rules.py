@@ -126,6 +126,6 @@ def _counted(one: Record) -> str:
         return f"{one['kept_transactions']} transactions that only {one['name']} had are dropped without a copy"
     where = f"set aside in {one['kept']} on {one['name']}"
     if one["kept_rows"] is None:
-        return f"WAL with an unknown number of rows is {where}"
+        return f"WAL with an unknown number of rows is {where}" + (f" ({one['problem']})" if "problem" in one else "")
     transactions = f" of {one['kept_transactions']} transactions" if "kept_transactions" in one else ""
     return f"{one['kept_rows']} rows{transactions} are {where}"

@@ -22,6 +22,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Backup
 
 ROWS = "rows.jsonl"
+#: The playbook rejoin creates this file in a folder.
+REPORTED = "reported"
 #: High values, because the primary may have raised these settings since the backup. Recovery stops if the server has
 #: lower ones.
 SETTINGS = {
@@ -34,24 +36,29 @@ SETTINGS = {
 FILE_SECONDS = 60.0
 
 
-def unread(directory: Path) -> list[Path]:
-    """pg_receivewal's folders of kept WAL whose rows have not been read yet."""
+def unreported(directory: Path) -> list[Path]:
+    """pg_receivewal's folders of kept WAL about which no run has signed a verdict."""
     folders = sorted((directory / receiver_fork.FOLDER).glob("*"))
-    return [path for path in folders if path.suffix != receiver_fork.UNFINISHED and not (path / ROWS).exists()]
+    return [path for path in folders if path.suffix != receiver_fork.UNFINISHED and not (path / REPORTED).exists()]
+
+
+def about(folder: Path, user: str, run: Runner) -> dict[str, t.Any]:
+    """The ``fork_lsn`` of the WAL in ``folder``, and the ``timeline`` that it continued. None if they are unknown."""
+    told = json.loads(run(["cat", str(folder / receiver_fork.ABOUT)], timeout=FILE_SECONDS, user=user).stdout)
+    return {name: told.get(name) for name in ("fork_lsn", "timeline")}
 
 
 def read(
     folder: Path, repository: t.Mapping[str, t.Any], place: scratch.Place, *, repo: int, timeout: float, run: Runner
-) -> dict[str, t.Any]:
-    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns ``kept``, ``kept_rows`` and the WAL's ``timeline``.
+) -> int:
+    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns the number of rows.
 
     The folder belongs to pg_receivewal's user, so this function reads and writes its files as that user.
 
     :raises UnknownError: there is no backup from before the fork, or the WAL has no complete record.
     """
     deadline = Deadline(timeout)
-    about = run(["cat", str(folder / receiver_fork.ABOUT)], timeout=FILE_SECONDS, user=place.user).stdout
-    fork_lsn = json.loads(about)["fork_lsn"]
+    fork_lsn = about(folder, place.user, run)["fork_lsn"]
     with (
         scratch.alone(place, timeout=timeout),
         scratch.made(place, repository["stanza"], repo, run=run) as one,
@@ -83,7 +90,7 @@ def read(
     unfinished = folder / f"{ROWS}.new"
     run(["tee", str(unfinished)], timeout=FILE_SECONDS, user=place.user, stdin=content)
     run(["mv", str(unfinished), str(folder / ROWS)], timeout=FILE_SECONDS, user=place.user)
-    return {"kept": str(folder), "kept_rows": len(rows), "timeline": own[-1].timeline}
+    return len(rows)
 
 
 def _link(folders: t.Sequence[Path], wal: Path) -> list[received_wal.Segment]:

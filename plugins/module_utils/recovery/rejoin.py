@@ -228,14 +228,17 @@ def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, 
 
 def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
     """What this run has set aside, or else what an earlier run has that did not end."""
+    earlier = unreported()
     if set_aside["kept_changes"]:
-        owned_files.write(STATE.with_name(UNREPORTED), json.dumps(set_aside) + "\n")
-    return {**set_aside, **unreported()}
+        others = [one for one in earlier if one["fork_lsn"] != set_aside["fork_lsn"]]
+        owned_files.write(STATE.with_name(UNREPORTED), json.dumps([*others, set_aside]) + "\n")
+        return set_aside
+    return earlier[-1] if earlier else set_aside
 
 
-def unreported() -> dict[str, t.Any]:
-    """What a run has set aside, as the module's result describes it, until its evidence is signed."""
-    return dict(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "{}"))
+def unreported() -> list[dict[str, t.Any]]:
+    """What runs without a signed verdict have set aside on this member, as the module's result describes it."""
+    return list(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "[]"))
 
 
 def _waits_for_standbys(member: t.Mapping[str, t.Any], run: Runner) -> bool:

@@ -37,12 +37,13 @@ def test_only_rows_after_the_fork_are_read(protected: t.Any, fork: t.Any) -> Non
     sql("INSERT INTO lost VALUES ('only the receiver has this')")
     sql("BEGIN; INSERT INTO lost VALUES ('never committed'); ROLLBACK")
     folder = kept(protected, fork.folder, fork_lsn)
-    assert receiver_rows.unread(fork.folder / "received") == [folder]
+    assert receiver_rows.unreported(fork.folder / "received") == [folder]
     repository = {"stanza": STANZA, "bin_dir": str(protected.bin)}
-    assert receiver_rows.read(folder, repository, fork.place, repo=1, timeout=300, run=run)["kept_rows"] == 1
+    assert receiver_rows.read(folder, repository, fork.place, repo=1, timeout=300, run=run) == 1
     [row] = [json.loads(line) for line in (folder / "rows.jsonl").read_text().splitlines()]
     assert (row["table"], row["row"]) == ("lost", {"text": "only the receiver has this"})
-    assert receiver_rows.unread(fork.folder / "received") == []
+    (folder / receiver_rows.REPORTED).touch()
+    assert receiver_rows.unreported(fork.folder / "received") == []
 
 
 @pytest.mark.parametrize(

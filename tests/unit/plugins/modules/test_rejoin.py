@@ -315,9 +315,7 @@ def test_the_run_that_completes_a_rejoin_reports_the_rows_of_the_failed_one(host
     host.after_start = "true|true|2|0/7000000"
     assert module.act(host.given(), check_mode=False)["kept_rows"] == 2
     # The member streams now, but the playbook is killed before it signs its verdict.
-    (host.data / "pg_wal" / "00000002.history").write_text(HISTORY, encoding="utf-8")
-    answer = module.act(host.given(), check_mode=False)
-    assert (answer["method"], answer["kept_rows"]) == ("none", 2)
+    assert [one["kept_rows"] for one in rejoin.unreported()] == [2]
 
 
 def test_the_process_id_of_a_killed_server_may_belong_to_another_process(host: Host) -> None:

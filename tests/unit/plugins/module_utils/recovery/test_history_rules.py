@@ -86,16 +86,41 @@ WAITED = {**KEPT, "waited": True}
 def test_rows_that_are_set_aside_are_counted_and_judged(
     members: t.Any, history: t.Any, reason: str, verdict: str
 ) -> None:
-    check = rows_set_aside({**members, "new": {}}, {}, [history], reason)
+    check = rows_set_aside({name: [one] for name, one in members.items()}, {}, [history], reason)["check"]
     assert check["verdict"] == verdict
     assert check["reason"].startswith("500 rows of 7 transactions are set aside in /d/1 on a; ")
 
 
-def test_commits_without_a_copy_and_rows_of_pg_receivewal_count_too() -> None:
-    assert rows_set_aside({"a": {**KEPT, "kept": None}}, {}, [], "")["verdict"] == "unknown"
-    receiver = {"host": "repo-a", "read": {"folders": [{"kept": "/r/1", "kept_rows": 3, "timeline": 9}]}}
-    assert rows_set_aside({}, receiver, [{"accepted": {"9": "dark"}}], "")["verdict"] == "passed"
-    assert rows_set_aside({}, {"host": "repo-a", "read": {"failed": True}}, [], "")["verdict"] == "unknown"
-    check = rows_set_aside({}, receiver, [{"accepted": {"3": "an earlier failover"}}], "")
-    assert check["verdict"] == "unknown" and check["reason"].startswith("3 rows are set aside in /r/1 on repo-a")
-    assert rows_set_aside({"a": {"kept": None}}, {"kept": "/r.kept"}, [], "")["reason"] == "no row was set aside"
+def test_commits_without_a_copy_count_too() -> None:
+    assert rows_set_aside({"a": [{**KEPT, "kept": None}]}, {}, [], "")["check"]["verdict"] == "unknown"
+
+
+FOLDER = {"kept": "/r/1", "kept_rows": 3, "fork_lsn": "0/50", "timeline": 9}
+
+
+@pytest.mark.parametrize(
+    ("changes", "accepted", "verdict", "said"),
+    [
+        ({}, {"9": "dark"}, "passed", "3 rows are set aside in /r/1 on repo-a"),
+        ({}, {"3": "an earlier failover"}, "unknown", "3 rows"),
+        ({"kept_rows": None, "problem": "no backup"}, {}, "unknown", "(no backup)"),
+        ({"kept_rows": None, "problem": "no backup"}, {"9": "dark"}, "passed", "(no backup)"),
+    ],
+)
+def test_rows_of_pg_receivewal_count_too(changes: t.Any, accepted: t.Any, verdict: str, said: str) -> None:
+    receiver = {"host": "repo-a", "folders": [FOLDER | changes]}
+    check = rows_set_aside({"a": []}, receiver, [{"accepted": accepted}], "")["check"]
+    assert check["verdict"] == verdict and said in check["reason"]
+
+
+def test_rows_that_a_member_has_too_count_once_and_both_records_end() -> None:
+    judged = rows_set_aside({"a": [WAITED], "b": []}, {"host": "repo-a", "folders": [FOLDER]}, [], "")
+    assert judged["check"]["verdict"] == "unknown" and "/r/1" not in judged["check"]["reason"]
+    assert [(one["host"], one["file"]["dest"]) for one in judged["reported"]] == [
+        ("a", "/var/lib/fraiseql-resilience/set-aside.json"),
+        ("repo-a", "/r/1/reported"),
+    ]
+
+
+def test_the_old_directory_of_a_repaired_pg_receivewal_has_no_rows_of_its_own() -> None:
+    assert rows_set_aside({}, {"kept": "/r.kept"}, [], "")["check"]["reason"] == "no row was set aside"
