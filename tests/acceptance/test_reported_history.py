@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import subprocess
 from pathlib import Path
 
@@ -15,6 +16,7 @@ from lab_hosts import Lab, eventually
 SECONDS = 600
 MEMBER = '$(grep -oP \'"{}": "\\K[^"]+\' /etc/fraiseql-resilience/member.json)'
 UNIT, DATA = MEMBER.format("unit"), MEMBER.format("data_dir")
+RECEIVED = "/var/lib/fraiseql-resilience/received-wal/lab"
 ROWS = "SELECT count(*) FROM acknowledged"
 
 
@@ -101,6 +103,30 @@ def test_a_standby_is_not_built_from_the_backup_of_an_abandoned_timeline(fresh_l
         succeeded(lab, "rejoin", tmp_path)
         assert lab.value("pg-b1", "SELECT status FROM pg_stat_wal_receiver") == "streaming"
     assert (lab.primary, lab.value("pg-b1", "SELECT to_regclass('mistaken') IS NULL")) == (primary, "t")
+
+
+def test_the_run_that_signs_a_verdict_counts_the_rows_of_a_run_that_failed(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql("pg-a1", "CREATE TABLE acknowledged (n int)")
+    lab.said("pg-a1", "cd / && runuser -u postgres -- pgbackrest --stanza=lab check")
+    lab.said("pg-b1", f"systemctl stop {UNIT}")
+    lab.sql("pg-a1", "INSERT INTO acknowledged SELECT generate_series(1, 500)")
+    switch(lab, "kill", "pg-a1", "pg-a2", "repo-a")
+    lab.said("pg-b1", f"systemctl start {UNIT}")
+    succeeded(lab, "failover", tmp_path, lost_region="a", accept_loss="the region is dark")
+
+    switch(lab, "start", "repo-a")
+    assert eventually(lambda: "T" in answer(lab, "repo-a", f"ls {RECEIVED}/diverged"), seconds=300)
+    failed = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert failed.rc != 0 and "Ansible cannot reach" in failed.said, failed.said[-3000:]
+
+    switch(lab, "start", "pg-a1", "pg-a2")
+    for name in ("pg-a1", "pg-a2"):
+        emptied = f"systemctl stop {UNIT} && find {DATA} -mindepth 1 -delete && echo emptied"
+        assert eventually(functools.partial(answer, lab, name, emptied), seconds=300)
+    said = succeeded(lab, "rejoin", tmp_path)
+    assert f"500 rows are set aside in {RECEIVED}" in said and "accepted: the region is dark" in said, said[-3000:]
+    assert "no row was set aside" in succeeded(lab, "rejoin", tmp_path)
 
 
 def test_a_setting_that_is_too_low_ends_a_rejoin_without_a_restore(fresh_lab: Lab, tmp_path: Path) -> None:
