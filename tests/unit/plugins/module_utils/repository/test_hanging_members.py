@@ -31,7 +31,9 @@ def test_a_backup_does_not_wait_for_a_frozen_member(monkeypatch: pytest.MonkeyPa
     assert any("no-answer-from/127.0.0.1" in warning for warning in taken.warnings)
 
 
-def test_a_member_that_refuses_the_connection_does_not_hang() -> None:
-    with socket.socket() as closed:
+def test_a_member_is_left_out_only_if_the_port_of_pgbackrest_is_closed_too() -> None:
+    with socket.socket() as closed, socket.create_server(("127.0.0.1", 0)) as server:
         closed.bind(("127.0.0.1", 0))
-        assert not hanging_members.hangs(*closed.getsockname())
+        address, port = closed.getsockname()
+        assert hanging_members.hangs(address, port, port)
+        assert not hanging_members.hangs(address, port, server.getsockname()[1])
