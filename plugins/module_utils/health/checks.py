@@ -306,7 +306,7 @@ def _timers(given: Given, _descriptor: Descriptor | None) -> Look:
 def _tcp(given: Given, _descriptor: Descriptor | None) -> Look:
     def look(deadline: float) -> Findings:
         try:
-            seconds = network_facts.tcp(given["host"], given["port"], deadline)
+            seconds = network_facts.tcp(given["host"], given["port"], deadline, tls=given["tls"])
         except network_facts.Refused as error:
             return [Finding(Status.FAIL, error.message, "seconds")]
         said = f"time until {given['host']}:{given['port']} answers"
@@ -509,7 +509,7 @@ KINDS: dict[str, Kind] = {
     ),
     "tcp": Kind(
         _tcp,
-        {"host": o.Option(o.some_text), "port": o.Option(o.port), "seconds": SECONDS},
+        {"host": o.Option(o.some_text), "port": o.Option(o.port), "tls": o.Option(o.flag, False), "seconds": SECONDS},
         every=5.0,
         component="component",
     ),

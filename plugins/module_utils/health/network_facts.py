@@ -31,17 +31,29 @@ class Refused(LookFailed):
     """The other host does not answer. This is a finding about that host, not a failed measurement."""
 
 
-def tcp(host: str, port: int, deadline: float) -> float:
+def tcp(host: str, port: int, deadline: float, *, tls: bool = False) -> float:
     """Open a TCP connection and return how many seconds that took.
 
+    :param tls: also wait for a TLS handshake. The kernel accepts connections even for a server that hangs.
     :raises Refused: there was no connection within the deadline.
     """
     begin = time.monotonic()
     try:
-        socket.create_connection((host, port), timeout=max(0.01, deadline - begin)).close()
+        with socket.create_connection((host, port), timeout=max(0.01, deadline - begin)) as connection:
+            seconds = time.monotonic() - begin
+            if tls:
+                _greet(connection, host, deadline)
     except OSError as error:
         raise Refused(f"{host}:{port} does not answer: {error}") from error
-    return time.monotonic() - begin
+    return seconds
+
+
+def _greet(connection: socket.socket, host: str, deadline: float) -> None:
+    """No data follow the handshake, so the certificate is not verified."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+    connection.settimeout(max(0.01, deadline - time.monotonic()))
+    context.wrap_socket(connection, server_hostname=host).close()
 
 
 def get(url: str, deadline: float, *, token: str = "", ca: str = "") -> Answer:

@@ -67,7 +67,7 @@ __health_checks_member: >-
       'shared_memory': {'kind': 'filesystem', 'paths': ['/dev/shm'], 'free_bytes': [33554432, 8388608]}} }}
 # The object store of repository 2. PostgreSQL itself reports only after a minute that archiving there fails.
 __health_checks_store: >-
-  {{ {'store': {'kind': 'tcp', 'host': pgbackrest_s3_endpoint, 'port': pgbackrest_s3_port | default(443) | int}}
+  {{ {'store': {'kind': 'tcp', 'host': pgbackrest_s3_endpoint, 'port': pgbackrest_s3_port | default(443) | int, 'tls': true, 'deadline': 5}}
      if pgbackrest_s3_endpoint | default('', true) else {} }}
 # "login" uses PgBouncer and HAProxy to reach the primary, so it depends on both.
 __health_checks_gateway: >-

@@ -67,6 +67,13 @@ def test_an_open_and_a_closed_port() -> None:
         network_facts.tcp("127.0.0.1", port, soon())
 
 
+def test_only_a_handshake_shows_that_a_server_hangs() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as hanging:
+        assert network_facts.tcp(*hanging.getsockname(), soon()) < 60
+        with pytest.raises(Refused, match="timed out"):
+            network_facts.tcp(*hanging.getsockname(), soon(0.2), tls=True)
+
+
 def test_a_request_with_a_token() -> None:
     asked: list[bytes] = []
     with listening(answering('{"status": "ok"}', 503, asked)) as port:
