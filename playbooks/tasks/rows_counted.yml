@@ -40,5 +40,5 @@
 
 # A drill knows from its ledger which rows were acknowledged.
 - name: rows_counted | Leave the verdict about these rows to the drill
-  ansible.builtin.import_tasks: rows_reported.yml
+  ansible.builtin.include_tasks: rows_reported.yml
   when: resilience_scenario is defined

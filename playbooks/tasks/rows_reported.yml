@@ -1,5 +1,5 @@
 ---
-# Imported once the evidence is sealed. Until then, the next rejoin would judge the same rows.
+# Runs once the evidence is sealed. Until then, the next rejoin would judge the same rows.
 - name: rows_reported | Record that the rows which were set aside have a verdict
   fraiseql.resilience.owned_files:
     files: ["{{ item.file }}"]

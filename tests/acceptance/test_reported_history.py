@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import re
 import subprocess
 from pathlib import Path
 
@@ -125,7 +126,8 @@ def test_the_run_that_signs_a_verdict_counts_the_rows_of_a_run_that_failed(fresh
         emptied = f"systemctl stop {UNIT} && find {DATA} -mindepth 1 -delete && echo emptied"
         assert eventually(functools.partial(answer, lab, name, emptied), seconds=300)
     said = succeeded(lab, "rejoin", tmp_path)
-    assert f"500 rows are set aside in {RECEIVED}" in said and "accepted: the region is dark" in said, said[-3000:]
+    # A heartbeat of the health agent may be among the rows.
+    assert re.search(rf"50\d rows are set aside in {RECEIVED}\S+ on repo-a; the loss is accepted", said), said[-3000:]
     assert "no row was set aside" in succeeded(lab, "rejoin", tmp_path)
 
 
