@@ -57,7 +57,8 @@ def promote(
     standby = server.value("SELECT pg_is_in_recovery()") == "t"
     if standby and not check_mode:
         if require_lsn is not None:
-            _await_replay(server, require_lsn, timeout)
+            with _undelayed(server):
+                _await_replay(server, require_lsn, timeout)
         server.value(create_slots(member))
         _leave_mark()
         _event(events, "promote_asked")
@@ -88,6 +89,23 @@ def create_slots(member: t.Mapping[str, t.Any]) -> str:
         f"SELECT count(pg_create_physical_replication_slot(name)) FROM (VALUES {names}) AS wanted (name)"
         " WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = wanted.name)"
     )
+
+
+@contextlib.contextmanager
+def _undelayed(server: LocalServer) -> t.Iterator[None]:
+    """Suspend recovery_min_apply_delay. PostgreSQL itself ignores it only once the promotion is requested.
+
+    A value of ALTER SYSTEM does not return: backups of this primary would copy it to all standbys.
+    """
+    delayed = server.value("SHOW recovery_min_apply_delay") != "0"
+    if delayed:
+        server.value("ALTER SYSTEM SET recovery_min_apply_delay = 0")
+        server.value("SELECT pg_reload_conf()")
+    try:
+        yield
+    finally:
+        if delayed:
+            server.value("ALTER SYSTEM RESET recovery_min_apply_delay")
 
 
 def _await_replay(server: LocalServer, lsn: str, timeout: float) -> None:

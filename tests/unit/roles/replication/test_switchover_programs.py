@@ -260,6 +260,19 @@ def test_a_failover_ends_a_reader_that_blocks_replay(
 
 
 @pytest.mark.acceptance
+def test_a_failover_does_not_wait_for_a_delayed_replay(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(promotion, "UNPROTECTED", pair.folder / "state/unprotected")
+    pair.set("standby", recovery_min_apply_delay="1h")
+    pair.cluster.sql("CREATE TABLE late AS SELECT 1")
+    lsn = pair.cluster.sql("SELECT pg_current_wal_flush_lsn()")
+    eventually(lambda: pair.sql("standby", "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'RecoveryApplyDelay'"))
+    eventually(lambda: pair.sql("standby", f"SELECT 1 WHERE pg_last_wal_receive_lsn() >= '{lsn}'"))
+    pair.cluster.kill()
+    promotion.promote(pair.member("standby"), lsn, 30, check_mode=False, run=run)
+    assert pair.sql("standby", "TABLE late") == "1"
+
+
+@pytest.mark.acceptance
 @pytest.mark.reported("ha-16")
 def test_the_new_primary_archives_what_a_hanging_archiver_left(pair: Pair) -> None:
     pair.set("standby", archive_mode="on", archive_command=f"cp %p {pair.folder}/spool/%f")
