@@ -5,3 +5,5 @@ bugfixes:
   - restore - asks for the timeline if a repository has a later one than the restore would follow.
   - rejoin - the run after a killed one judges the rows that the killed run has set aside.
   - health - the check ``store`` notices an object store that hangs, so ``detect`` names its runbook.
+  - restore - names the logical slots that are lost, and does not pass while a transaction is prepared again.
+  - failover - no longer waits for ``recovery_min_apply_delay``.

@@ -67,6 +67,12 @@ invalid:
   returned: success
   type: list
   elements: str
+prepared:
+  description: The prepared transactions from before the server's start.
+  returned: success
+  type: list
+  elements: str
+  sample: ["'order-17' in database shop"]
 unread:
   description: The databases that could not be read.
   returned: success

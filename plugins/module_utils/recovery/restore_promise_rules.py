@@ -47,7 +47,7 @@ def promise(before: Before) -> dict[str, t.Any]:
     unusable = {one["repo"]: one["reason"] for one in before.window.get("unusable", [])}
     if before.restore["without_repository"]:
         unusable[1] = "repository 1 is lost with its region"
-    notes = list(_of_content(before.serving))
+    notes = [*_of_content(before.serving), *_of_slots(before.cluster["members"])]
     if before.repository_host == NEW:
         notes.append("the repository host is new, so commits that had not reached the object store cannot be restored")
     notes += [
@@ -106,6 +106,14 @@ def _demand_not_replaced(before: Before) -> None:
         )
 
 
+def _of_slots(members: t.Sequence[Result]) -> t.Iterator[str]:
+    """A backup has no slots. A consumer that creates its slot again gets no error."""
+    if names := sorted({name for one in members for name in one.get("logical_slots") or {}}):
+        yield f"these logical slots are lost, so their consumers need a new copy of the data: {', '.join(names)}"
+    elif members and all(one["standing"] != "primary" for one in members):
+        yield "no primary can list the logical slots; each of them is lost"
+
+
 def _of_content(serving: Result) -> t.Iterator[str]:
     if "unlogged_all" not in serving:
         yield "no member can list the unlogged tables; each of them comes back empty"
@@ -121,7 +129,19 @@ def kept(before: Before, recovery: Result, serving: Result) -> list[Check]:
     :param recovery: the result of the module recovery_end.
     :param serving: the result of the module serving_info on the restored member.
     """
-    return [_reached(before, recovery), *_content(before.serving, serving), *_destroyed(before, serving)]
+    content = [*_content(before.serving, serving), *_destroyed(before, serving), *_revived(before, serving)]
+    return [_reached(before, recovery), *content]
+
+
+def _revived(before: Before, serving: Result) -> t.Iterator[Check]:
+    """A transaction manager does not know that a transaction which it has ended is prepared again."""
+    if before.restore["type"] != "default" and serving.get("prepared"):
+        yield Check(
+            "no_transaction_is_in_doubt",
+            Verdict.UNKNOWN,
+            f"these transactions were prepared at the target, and hold their locks: {', '.join(serving['prepared'])}."
+            " Ask the owner of the data, then end each with COMMIT PREPARED or ROLLBACK PREPARED",
+        )
 
 
 def _destroyed(before: Before, serving: Result) -> t.Iterator[Check]:

@@ -35,6 +35,8 @@ SELECT json_build_object(
       FROM pg_db_role_setting, unnest(setconfig) AS setting, string_to_table(split_part(setting, '=', 2), ',') AS name
       WHERE setting LIKE 'session_preload_libraries=%' AND btrim(name, ' "') <> ''),
   'invalid', (SELECT coalesce(json_agg(datname ORDER BY datname), '[]') FROM pg_database WHERE datconnlimit = -2),
+  'prepared', (SELECT coalesce(json_agg(format('%L in database %I', gid, database) ORDER BY prepared), '[]')
+      FROM pg_prepared_xacts WHERE prepared < pg_postmaster_start_time()),
   'databases', (SELECT json_agg(json_build_object('name', datname, 'locales', ARRAY[datcollate, datctype],
       'version', datcollversion, 'actual', pg_database_collation_actual_version(oid)) ORDER BY datname)
       FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1'))
@@ -86,6 +88,7 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
         "unlogged": unlogged,
         "unread": unread,
         "invalid": whole["invalid"],
+        "prepared": whole["prepared"],
     }
 
 

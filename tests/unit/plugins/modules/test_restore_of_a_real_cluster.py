@@ -225,18 +225,35 @@ def test_wal_of_a_time_with_a_higher_setting_is_replayed(
     )
 
 
-def test_a_time_just_before_a_drop_database_does_not_pass(site: Site) -> None:
-    """Recovery ends before the next commit. That is the one of the drop, which has deleted the files by then."""
-    site.cluster.sql("CREATE DATABASE shop")
-    moment = site.note("before the drop")
-    site.cluster.sql("DROP DATABASE shop")
+def objections(site: Site, moment: str) -> list[str]:
+    """Restore to a time. Returns the reasons of the checks that do not pass."""
     recovery = site.recover("time", moment)
     Accounts(LocalServer.of(vars(site.member()), command.run), timeout=60, check_mode=False).reader()
     restored = serving_facts.read(vars(site.member()), run=command.run)
     before = restore_promise_rules.Before({}, {"type": "time", "target": moment}, {}, {}, {}, "ready", "")
     checks = restore_promise_rules.kept(before, recovery, restored)
-    [reason] = [check.reason for check in checks if check.verdict != "passed"]
+    return [check.reason for check in checks if check.verdict != "passed"]
+
+
+def test_a_time_just_before_a_drop_database_does_not_pass(site: Site) -> None:
+    """Recovery ends before the next commit. That is the one of the drop, which has deleted the files by then."""
+    site.cluster.sql("CREATE DATABASE shop")
+    moment = site.note("before the drop")
+    site.cluster.sql("DROP DATABASE shop")
+    [reason] = objections(site, moment)
     assert "DROP DATABASE" in reason and "shop" in reason
+
+
+def test_a_transaction_that_is_prepared_again_does_not_pass(site: Site) -> None:
+    site.cluster.sql("ALTER SYSTEM SET max_prepared_transactions = 2")
+    site.run(["systemctl", "restart", "data"])
+    site.cluster.backup(1, "incr")
+    site.cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
+    site.cluster.sql("BEGIN; CREATE TABLE doubtful (); PREPARE TRANSACTION 'order-17'")
+    moment = site.note("prepared")
+    site.cluster.sql("COMMIT PREPARED 'order-17'")
+    [reason] = objections(site, moment)
+    assert "'order-17' in database postgres" in reason
 
 
 @pytest.mark.reported("ha-16")

@@ -71,6 +71,15 @@ def test_a_later_timeline_that_only_a_repository_has_needs_a_choice(
     assert rules.promise(dataclasses.replace(before, window=foreign))["left_out"] == [2]
 
 
+@pytest.mark.parametrize(
+    ("standing", "slots", "said"), [("primary", {"cdc": False}, ": cdc"), ("unseen", None, "each")]
+)
+def test_the_plan_names_logical_slots(standing: str, slots: t.Any, said: str) -> None:
+    cluster = {"primary": None, "members": [{"standing": standing, "logical_slots": slots}]}
+    notes = rules.promise(changed(cluster=cluster, restore=NEWEST | {"type": "time"}))["notes"]
+    assert "logical slots" in notes[-1] and said in notes[-1]
+
+
 def test_the_plan_names_what_does_not_come_back() -> None:
     tables, commits = rules.promise(changed(repository_host=rules.NEW))["notes"]
     assert "shop.public.carts" in tables and "had not reached the object store" in commits

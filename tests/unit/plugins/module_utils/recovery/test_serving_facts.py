@@ -53,6 +53,7 @@ def test_a_member_names_what_wal_does_not_carry() -> None:
             "unlogged_all": ['shop.public."Carts"', "shop.public.bare"],
             "unread": ["closed"],
             "invalid": [],
+            "prepared": [],
         }
         assert serving_facts.silent_repositories(member, cluster.conf, run=run) == []
         (cluster.folder / "repo2").chmod(0)
