@@ -24,6 +24,8 @@ from labs import TOP, play
 #: What decides how the hosts are set up.
 PRODUCT = ("meta", "playbooks", "plugins", "roles", "extensions/molecule/vars/timers.yml")
 IMAGES = "localhost/fraiseql-resilience-saved"
+#: Podman cannot list its images while it removes those of another lab. The lock is on this file.
+ALONE = ("flock", __file__)
 #: The backups in a copy age, and health checks warn about old backups.
 USABLE_SECONDS = 6 * 3600
 #: The standbys stream some seconds after the boot.
@@ -87,7 +89,7 @@ class SavedLab:
         shutil.rmtree(self._archive.parent, ignore_errors=True)
         self._archive.parent.mkdir()
         if earlier := self._images():
-            as_root("podman", "rmi", *earlier)
+            as_root(*ALONE, "podman", "rmi", *earlier)
         # The members stop first, so that the repositories take their last WAL.
         for hosts in (lab.members, containers):
             self._podman("stop", "--time", "60", *(containers[host] for host in hosts))
@@ -128,7 +130,7 @@ class SavedLab:
         return f"{IMAGES}/{self._name}:{self.version}"
 
     def _images(self) -> list[str]:
-        listed = as_root("podman", "images", "--format", "{{.Repository}}:{{.Tag}}").split()
+        listed = as_root(*ALONE, "podman", "images", "--format", "{{.Repository}}:{{.Tag}}").split()
         return [image for image in listed if image.startswith(f"{IMAGES}/{self._name}:")]
 
     def _podman(self, *words: str) -> None:
