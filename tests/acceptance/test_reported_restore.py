@@ -81,7 +81,8 @@ def test_a_second_restore_goes_to_the_history_of_its_time(fresh_lab: Lab, tmp_pa
     with lab.frozen("repo-a"):
         passed(lab, "restore", tmp_path, restore_type="time", restore_target=early)
     assert everywhere(lab, "early")
-    passed(lab, "rejoin", tmp_path)
+    # pg_receivewal was away, so it still has the rows that the restore gave up.
+    assert "the loss is accepted: a restore to time" in passed(lab, "rejoin", tmp_path).said
 
     lab.said("observer", "systemctl stop pgbouncer")
     second = lab.play("restore", tmp_path, seconds=SECONDS, restore_type="time", restore_target=wanted)

@@ -34,7 +34,7 @@ REPOSITORY_SECONDS = 8.0
 IO_TIMEOUT = "--io-timeout=6"
 #: In an archive, a history file, or a folder of segments. Both begin with their timeline.
 OF_TIMELINE = re.compile(r"([0-9A-F]{8})(?:\.history|[0-9A-F]{8})")
-#: The playbook failover writes these files. Their names end with the timeline.
+#: The playbooks failover and restore write these files. Their names end with the timeline.
 STATE, ACCEPTED = Path("/var/lib/fraiseql-resilience"), "accepted-loss-"
 IDENTITY = "SELECT system_identifier || ' ' || pg_walfile_name(pg_current_wal_lsn()) FROM pg_control_system()"
 
@@ -52,7 +52,7 @@ def own(member: t.Mapping[str, t.Any], run: Runner) -> Source:
 
 
 def accepted() -> dict[str, str]:
-    """By timeline, why a failover to this member was allowed to lose the end of that timeline."""
+    """By timeline, why a failover to this member, or its restore, was allowed to lose the end of that timeline."""
     found = STATE.glob(f"{ACCEPTED}*")
     return {path.name.removeprefix(ACCEPTED): (owned_files.read(path) or "").strip() for path in found}
 
