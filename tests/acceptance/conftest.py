@@ -77,6 +77,12 @@ def fresh_lab() -> t.Iterator[Lab]:
 
 
 @pytest.fixture(scope="module")
+def plain_lab() -> t.Iterator[Lab]:
+    """The same lab for the tests of one file, which must leave it healthy."""
+    yield from created(FRESH)
+
+
+@pytest.fixture(scope="module")
 def application_lab() -> t.Iterator[Lab]:
     """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
     own = {"lab_name": "application", "lab_subnet": "198.19.176.0/20", "lab_directory": str(FOLDER / "application")}

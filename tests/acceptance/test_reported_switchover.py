@@ -47,6 +47,12 @@ class Pair(t.NamedTuple):
     other: str
 
 
+@pytest.fixture(scope="module")
+def lab(plain_lab: Lab) -> Lab:
+    """These tests need no monitoring, and each pytest worker needs its own lab."""
+    return plain_lab
+
+
 @pytest.fixture
 def pair(lab: Lab) -> Pair:
     old = lab.primary
