@@ -174,6 +174,7 @@
             # The candidate always replays the WAL that it has itself.
             require_lsn: "{{ carried.require_lsn | default(omit) }}"
             received_wal: "{{ carried.packed | default(omit) }}"
+            accepted_loss: "{{ resilience_accept_loss | default(omit) }}"
           delegate_to: "{{ plan.candidate | default(repository) }}"
           register: promoted
 
@@ -184,15 +185,6 @@
             member: "{{ plan.candidate }}"
             monotonic_ns: "{{ (promoted.events | selectattr('name', '==', 'writable') | first).monotonic_ns }}"
             detail: "{{ plan.candidate }} on timeline {{ promoted.timeline }}"
-
-        # The playbook rejoin finds the lost rows later, and must know that a person has given them up.
-        - name: Record on the new primary why rows of the old timeline may be lost
-          fraiseql.resilience.owned_files:
-            files:
-              - dest: /var/lib/fraiseql-resilience/accepted-loss-{{ plan.timeline | int }}
-                content: "{{ resilience_accept_loss | b64encode }}"
-          delegate_to: "{{ plan.candidate | default(repository) }}"
-          when: resilience_accept_loss | default('', true) | length > 0
 
     # Also if this run did not detach it: an earlier run may have detached it before it was killed.
     - name: Connect pg_receivewal to the new primary, or report why not

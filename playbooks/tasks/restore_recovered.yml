@@ -13,10 +13,15 @@
   delegate_to: "{{ restore.member }}"
   register: recovery
 
-- name: restore_recovered | Create replication slots for the other members
+# A host that is away still has the rows after the target.
+- name: restore_recovered | Create replication slots for the other members, and record which rows are given up
   fraiseql.resilience.promotion:
     state: promoted
+    accepted_loss: "{{ reason if recovery.ended_at is defined else omit }}"
   delegate_to: "{{ restore.member }}"
+  vars:
+    reason: >-
+      {{ resilience_accept_loss | default('', true) if restore.type == 'default' else 'a restore to %s %s' | format(restore.type, restore.target) }}
 
 - name: restore_recovered | Record when the restored member accepted writes
   ansible.builtin.include_tasks: writable_marked.yml
@@ -24,18 +29,6 @@
     member: "{{ restore.member }}"
     monotonic_ns: "{{ recovery.clock }}"
     detail: "{{ restore.member }} on timeline {{ recovery.timeline }}, {{ recovery.ended_at.reason | default('') }}"
-
-# A host that is away still has these rows. The playbook rejoin finds them later, and must know that a person has given them up.
-- name: restore_recovered | Record on the restored member why later rows of the old timeline are lost
-  fraiseql.resilience.owned_files:
-    files:
-      - dest: /var/lib/fraiseql-resilience/accepted-loss-{{ recovery.ended_at.parent | int }}
-        content: "{{ reason | b64encode }}"
-  delegate_to: "{{ restore.member }}"
-  vars:
-    reason: >-
-      {{ resilience_accept_loss | default('', true) if restore.type == 'default' else 'a restore to %s %s' | format(restore.type, restore.target) }}
-  when: recovery.ended_at is defined and reason | length > 0
 
 # The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
 # far.

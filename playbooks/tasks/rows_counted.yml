@@ -2,10 +2,8 @@
 # Included on the observer after a rejoin. Counts and judges the rows that this run, or a run without a verdict, has set aside. Needs:
 # cluster, history, histories, history_unasked, repaired. Sets on localhost: set_aside, for the evidence and for rows_reported.yml.
 - name: rows_counted | Read which rows the members have set aside
-  fraiseql.resilience.shell_info:
-    cmd: if [ -e {{ record }} ]; then cat {{ record }}; else echo []; fi
-  vars:
-    record: /var/lib/fraiseql-resilience/set-aside.json
+  fraiseql.resilience.history_info:
+    primary: "{{ history.primary }}"
   delegate_to: "{{ item }}"
   loop: "{{ cluster.members | selectattr('ssh_answers') | map(attribute='name') | difference(hostvars.localhost.rejoined.unreachable) }}"
   register: on_members
@@ -14,7 +12,7 @@
 - name: rows_counted | Save rows that exist only in the WAL of pg_receivewal
   fraiseql.resilience.received_wal:
     state: read
-    known_forks: "{{ on_members.results | map(attribute='stdout') | map('from_json') | flatten | map(attribute='fork_lsn') }}"
+    known_forks: "{{ on_members.results | map(attribute='set_aside') | flatten | map(attribute='fork_lsn') }}"
   # Ansible evaluates this host even if it skips the task.
   delegate_to: &repository "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
   register: only_received
@@ -25,10 +23,10 @@
     set_aside: "{{ judged_rows | combine({'checks': [judged_rows.check] if resilience_scenario is not defined else []}) }}"
   vars:
     judged_rows: >-
-      {{ dict(on_members.results | map(attribute='item') | zip(on_members.results | map(attribute='stdout') | map('from_json')))
-         | fraiseql.resilience.rows_set_aside(receiver, [history] + histories.results, resilience_accept_loss | default('', true)) }}
+      {{ on_members.results | fraiseql.resilience.rows_set_aside(receiver, histories.results, resilience_accept_loss | default('', true)) }}
     receiver:
       host: *repository
+      silent: "{{ cluster.engine == 'manual' and history_unasked | intersect(groups['resilience_repositories_' ~ resilience_cluster] | default([])) != [] }}"
       kept: "{{ repaired.kept | default(none) }}"
       folders: "{{ only_received.folders | default([]) }}"
   delegate_to: localhost

@@ -16,17 +16,18 @@ description:
 positional: _input
 options:
   _input:
-    description: By member, the results of M(fraiseql.resilience.rejoin) that have no verdict yet.
-    type: dict
+    description: The results of M(fraiseql.resilience.history_info) on the members after the rejoin, each with C(item).
+    type: list
+    elements: dict
     required: true
   receiver:
     description: >-
       C(host) is the repository host. C(kept) and C(folders) are what M(fraiseql.resilience.received_wal) returned
-      there.
+      there. C(silent) is true if pg_receivewal may have confirmed commits, and its host did not answer.
     type: dict
     required: true
   histories:
-    description: The results of M(fraiseql.resilience.history_info).
+    description: The results of M(fraiseql.resilience.history_info) before the rejoin.
     type: list
     elements: dict
     required: true
@@ -39,7 +40,7 @@ options:
 EXAMPLES = r"""
 - name: Show the rows that were set aside
   ansible.builtin.debug:
-    msg: "{{ ({'pg-a1': [back]} | fraiseql.resilience.rows_set_aside({}, [], '')).check.reason }}"
+    msg: "{{ (on_members.results | fraiseql.resilience.rows_set_aside({}, [], '')).check.reason }}"
 """
 
 RETURN = r"""
@@ -56,7 +57,7 @@ Record = t.Mapping[str, t.Any]
 
 
 def rows_set_aside(
-    members: t.Mapping[str, t.Sequence[Record]], receiver: Record, histories: t.Sequence[Record], reason: str
+    members: t.Sequence[Record], receiver: Record, histories: t.Sequence[Record], reason: str
 ) -> dict[str, t.Any]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
         history_rules,
@@ -64,9 +65,9 @@ def rows_set_aside(
         rejoin,
     )
 
-    kept = [{**one, "name": name} for name, records in members.items() for one in records]
+    kept = [{**one, "name": member["item"]} for member in members for one in member["set_aside"]]
     forks = [fork for one in histories for fork in one.get("forks", [])]
-    accepted = {timeline: why for one in histories for timeline, why in one.get("accepted", {}).items()}
+    accepted = {timeline: why for one in members for timeline, why in one["accepted"].items()}
     folders = receiver.get("folders", [])
     forks += [one["fork_lsn"] for one in folders]
     received = [one for one in folders if one["fork_lsn"] not in {own["fork_lsn"] for own in kept}]
@@ -77,9 +78,10 @@ def rows_set_aside(
     kept += [{**one, "name": receiver["host"], "kept_changes": one["kept_rows"] != 0} for one in received]
     record = {"dest": str(rejoin.STATE.with_name(rejoin.UNREPORTED)), "state": "absent"}
     marks = [{"dest": f"{one['kept']}/{receiver_rows.REPORTED}", "content": ""} for one in folders]
+    silent = receiver["host"] if receiver.get("silent") else None
     return {
-        "check": history_rules.set_aside(kept, forks, accepted, reason).as_dict(),
-        "reported": [{"host": name, "file": record} for name, records in members.items() if records]
+        "check": history_rules.set_aside(kept, forks, accepted, reason, silent).as_dict(),
+        "reported": [{"host": member["item"], "file": record} for member in members if member["set_aside"]]
         + [{"host": receiver["host"], "file": mark} for mark in marks],
     }
 

@@ -60,10 +60,15 @@ primary:
   returned: without O(primary)
   type: dict
 accepted:
-  description: By timeline, why the failover to this member was allowed to lose the end of that timeline.
-  returned: without O(primary)
+  description: By timeline, why a failover to this member, or its restore, was allowed to lose that timeline's end.
+  returned: with O(primary)
   type: dict
   sample: {"9": region a is dark}
+set_aside:
+  description: What M(fraiseql.resilience.rejoin) has set aside on this member, and what has no signed verdict yet.
+  returned: with O(primary)
+  type: list
+  elements: dict
 forks:
   description: WAL positions after which pg_receivewal has moved WAL away that no primary has.
   returned: with O(primary)
@@ -97,7 +102,6 @@ def of_primary(member: dict[str, t.Any]) -> dict[str, t.Any]:
     return {
         "primary": {**source._asdict(), "history": [asdict(one) for one in source.history]},
         "witnesses": [one._asdict() for one in history_facts.repositories(member, source.system_id, run)],
-        "accepted": history_facts.accepted(),
     }
 
 
@@ -126,7 +130,12 @@ def act(given: dict[str, t.Any]) -> dict[str, t.Any]:
     source = Source(**{**given["primary"], "history": [TimelineSwitch(**one) for one in given["primary"]["history"]]})
     receiver, forks = of_receiver(given["repository_descriptor"], source)
     found = (of_member(given["descriptor"], source), receiver)
-    return {"witnesses": [one._asdict() for one in found if one is not None], "forks": forks}
+    return {
+        "witnesses": [one._asdict() for one in found if one is not None],
+        "forks": forks,
+        "accepted": history_facts.accepted(source),
+        "set_aside": rejoin.unreported(),
+    }
 
 
 def main() -> None:

@@ -51,6 +51,11 @@ options:
       - The module writes this WAL to where the standby's C(restore_command) finds it, so that the standby replays it
         before the promotion.
     type: str
+  accepted_loss:
+    description:
+      - Why the new timeline may lack the end of the old one, for O(state=promoted).
+      - The member records it for the playbook rejoin, which finds the lost rows later.
+    type: str
   timeout:
     description: Seconds to wait at most for the replay (V(promoted)) or for the promotion (V(awaited)).
     type: float
@@ -102,7 +107,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, promotion, received_wal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    armed,
+    history_facts,
+    promotion,
+    received_wal,
+)
 
 
 def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
@@ -114,7 +124,10 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
             armed.disarm(armed.PROMOTION, run=run)
         pieces = received_wal.unpacked(given["received_wal"])
         received_wal.deliver(member, pieces, check_mode=check_mode)
-        return promotion.promote(member, given["require_lsn"], given["timeout"], check_mode=check_mode, run=run)
+        promoted = promotion.promote(member, given["require_lsn"], given["timeout"], check_mode=check_mode, run=run)
+        if given["accepted_loss"] and not check_mode:
+            history_facts.accept_loss(promoted["timeline"], given["accepted_loss"])
+        return promoted
     if state == "disarmed":
         active = armed.is_active(armed.PROMOTION, run=run)
         return {"changed": active if check_mode else armed.disarm(armed.PROMOTION, run=run)}
@@ -136,6 +149,7 @@ def main() -> None:
             "deadline": {"type": "float", "default": 60},
             "require_lsn": {"type": "str"},
             "received_wal": {"type": "str", "no_log": True},
+            "accepted_loss": {"type": "str"},
             "timeout": {"type": "float", "default": 60},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
         },

@@ -111,9 +111,11 @@ def patient_standby(pair: Pair) -> t.Iterator[None]:
     altered(pair.lab, pair.new, "SET max_standby_streaming_delay TO '300s'")
     pair.lab.sql(pair.old, "CREATE TABLE read_long AS SELECT 1 AS i")
     soon(pair.lab, pair.new, "SELECT 1 FROM pg_class WHERE relname = 'read_long'")
-    yield
-    altered(pair.lab, pair.new, "RESET max_standby_streaming_delay")
-    pair.lab.sql(pair.lab.primary, "DROP TABLE read_long")
+    try:
+        yield
+    finally:
+        altered(pair.lab, pair.new, "RESET max_standby_streaming_delay")
+        pair.lab.sql(pair.lab.primary, "DROP TABLE read_long")
 
 
 @contextlib.contextmanager
@@ -123,6 +125,14 @@ def reader_blocks(pair: Pair) -> t.Iterator[None]:
         pair.lab.sql(pair.old, "ALTER TABLE read_long ADD COLUMN j int")
         yield
         pair.lab.sql(pair.new, f"SELECT pg_terminate_backend({pid})")
+
+
+@contextlib.contextmanager
+def reader_has_blocked(pair: Pair) -> t.Iterator[None]:
+    """Short conflicts are normal on a standby, so the plan only counts one that lasts."""
+    with reader_blocks(pair):
+        soon(pair.lab, pair.new, "SELECT 1 WHERE now() - pg_last_xact_replay_timestamp() > '6 s'")
+        yield
 
 
 @contextlib.contextmanager
@@ -180,7 +190,7 @@ def case(name: str, obstacle: Obstacle, reported: str = "") -> t.Any:
 
 OBSTACLES = [
     case("consumer", Obstacle(consumer_lags, False, True, "'lagging' is disconnected", logical_decoding), "ha-2"),
-    case("reader", Obstacle(reader_blocks, False, False, "a reader blocks the replay", patient_standby), "ha-3"),
+    case("reader", Obstacle(reader_has_blocked, False, False, "a reader blocks the replay", patient_standby), "ha-3"),
     case("late_reader", Obstacle(reader_blocks, True, True, around=patient_standby), "ha-3"),
     case("store", Obstacle(store_hangs, False, False, "repository 2 does not answer"), "ha-16"),
     case("late_store", Obstacle(store_hangs, True, True), "ha-16"),

@@ -9,6 +9,7 @@ import os
 import re
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
+from itertools import pairwise
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
@@ -34,7 +35,7 @@ REPOSITORY_SECONDS = 8.0
 IO_TIMEOUT = "--io-timeout=6"
 #: In an archive, a history file, or a folder of segments. Both begin with their timeline.
 OF_TIMELINE = re.compile(r"([0-9A-F]{8})(?:\.history|[0-9A-F]{8})")
-#: The playbooks failover and restore write these files. Their names end with the timeline.
+#: The names of these files end with the timeline that began with the loss.
 STATE, ACCEPTED = Path("/var/lib/fraiseql-resilience"), "accepted-loss-"
 IDENTITY = "SELECT system_identifier || ' ' || pg_walfile_name(pg_current_wal_lsn()) FROM pg_control_system()"
 
@@ -51,10 +52,16 @@ def own(member: t.Mapping[str, t.Any], run: Runner) -> Source:
     return Source(member["name"], system_id, timeline, controldata_facts.own_history(member, timeline))
 
 
-def accepted() -> dict[str, str]:
-    """By timeline, why a failover to this member, or its restore, was allowed to lose the end of that timeline."""
-    found = STATE.glob(f"{ACCEPTED}*")
-    return {path.name.removeprefix(ACCEPTED): (owned_files.read(path) or "").strip() for path in found}
+def accept_loss(timeline: int, reason: str) -> None:
+    """Record why this member may begin ``timeline`` without the end of its parent. A later rejoin finds those rows."""
+    owned_files.write(STATE / f"{ACCEPTED}{timeline}", reason)
+
+
+def accepted(source: Source) -> dict[str, str]:
+    """By timeline, why the history of ``source`` may lack its end. Records of abandoned timelines excuse nothing."""
+    timelines = [*(switch.parent for switch in source.history), source.timeline]
+    found = {str(parent): owned_files.read(STATE / f"{ACCEPTED}{child}") for parent, child in pairwise(timelines)}
+    return {parent: reason for parent, reason in found.items() if reason}
 
 
 def each_repository(ask: t.Callable[[int], T]) -> dict[int, T | None]:

@@ -35,6 +35,10 @@ UNPROTECTED = Path("/var/lib/fraiseql-resilience/unprotected")
 PRIMARY = """
 SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int || ' ' || pg_current_wal_lsn()
 """
+DELAYED = """
+SELECT setting <> '0' OR sourcefile LIKE '%/postgresql.auto.conf'
+  FROM pg_settings WHERE name = 'recovery_min_apply_delay'
+"""
 
 
 def promote(
@@ -95,9 +99,10 @@ def create_slots(member: t.Mapping[str, t.Any]) -> str:
 def _undelayed(server: LocalServer) -> t.Iterator[None]:
     """Suspend recovery_min_apply_delay. PostgreSQL itself ignores it only once the promotion is requested.
 
-    A value of ALTER SYSTEM does not return: backups of this primary would copy it to all standbys.
+    A value of ALTER SYSTEM does not return: backups of this primary would copy it to all standbys. That includes the
+    zero of a run that was killed here.
     """
-    delayed = server.value("SHOW recovery_min_apply_delay") != "0"
+    delayed = server.value(DELAYED) == "t"
     if delayed:
         server.value("ALTER SYSTEM SET recovery_min_apply_delay = 0")
         server.value("SELECT pg_reload_conf()")

@@ -273,6 +273,17 @@ def test_a_failover_does_not_wait_for_a_delayed_replay(pair: Pair, monkeypatch: 
 
 
 @pytest.mark.acceptance
+def test_the_zero_delay_of_a_killed_failover_does_not_stay(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(promotion, "UNPROTECTED", pair.folder / "state/unprotected")
+    pair.sql("standby", "ALTER SYSTEM SET recovery_min_apply_delay = 0")
+    pair.sql("standby", "SELECT pg_reload_conf()")
+    eventually(lambda: pair.sql("standby", promotion.DELAYED) == "t")
+    pair.cluster.kill()
+    promotion.promote(pair.member("standby"), "0/1", 30, check_mode=False, run=run)
+    assert pair.sql("standby", "SELECT 1 FROM pg_file_settings WHERE name = 'recovery_min_apply_delay'") == ""
+
+
+@pytest.mark.acceptance
 @pytest.mark.reported("ha-16")
 def test_the_new_primary_archives_what_a_hanging_archiver_left(pair: Pair) -> None:
     pair.set("standby", archive_mode="on", archive_command=f"cp %p {pair.folder}/spool/%f")

@@ -308,7 +308,7 @@ def test_checks_of_the_host(look: t.Any) -> None:
 
 
 def test_checks_of_other_hosts(look: t.Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(network_facts, "tcp", lambda _host, _port, _deadline: 0.01)
+    monkeypatch.setattr(network_facts, "tcp", lambda _host, _port, _deadline, **_tls: 0.01)
     assert status(look("tcp", host="h", port=1)()) == "pass"
     given: list[dict[str, str]] = []
 

@@ -6,11 +6,13 @@
 from __future__ import annotations
 
 import typing as t
+from pathlib import Path
 
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.filter.history_problem import history_problem
 from ansible_collections.fraiseql.resilience.plugins.filter.rows_set_aside import rows_set_aside
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import history_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
     RECEIVER,
@@ -18,6 +20,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.histo
     Witness,
     have_spoken,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import TimelineSwitch
 
 ARCHIVED = Witness("repository 1", REPOSITORY, 10)
 SPLIT = "runbooks.split_brain.respond"
@@ -71,6 +75,11 @@ KEPT = {
 WAITED = {**KEPT, "waited": True}
 
 
+def asked(accepted: t.Any = None, **members: t.Any) -> list[dict[str, t.Any]]:
+    """What history_info returns on these members."""
+    return [{"item": name, "set_aside": records, "accepted": accepted or {}} for name, records in members.items()]
+
+
 @pytest.mark.parametrize(
     ("members", "history", "reason", "verdict"),
     [
@@ -86,13 +95,14 @@ WAITED = {**KEPT, "waited": True}
 def test_rows_that_are_set_aside_are_counted_and_judged(
     members: t.Any, history: t.Any, reason: str, verdict: str
 ) -> None:
-    check = rows_set_aside({name: [one] for name, one in members.items()}, {}, [history], reason)["check"]
+    found = asked(history.get("accepted"), **{name: [one] for name, one in members.items()})
+    check = rows_set_aside(found, {}, [history], reason)["check"]
     assert check["verdict"] == verdict
     assert check["reason"].startswith("500 rows of 7 transactions are set aside in /d/1 on a; ")
 
 
 def test_commits_without_a_copy_count_too() -> None:
-    assert rows_set_aside({"a": [{**KEPT, "kept": None}]}, {}, [], "")["check"]["verdict"] == "unknown"
+    assert rows_set_aside(asked(a=[{**KEPT, "kept": None}]), {}, [], "")["check"]["verdict"] == "unknown"
 
 
 FOLDER = {"kept": "/r/1", "kept_rows": 3, "fork_lsn": "0/50", "timeline": 9}
@@ -109,12 +119,12 @@ FOLDER = {"kept": "/r/1", "kept_rows": 3, "fork_lsn": "0/50", "timeline": 9}
 )
 def test_rows_of_pg_receivewal_count_too(changes: t.Any, accepted: t.Any, verdict: str, said: str) -> None:
     receiver = {"host": "repo-a", "folders": [FOLDER | changes]}
-    check = rows_set_aside({"a": []}, receiver, [{"accepted": accepted}], "")["check"]
+    check = rows_set_aside(asked(accepted, a=[]), receiver, [], "")["check"]
     assert check["verdict"] == verdict and said in check["reason"]
 
 
 def test_rows_that_a_member_has_too_count_once_and_both_records_end() -> None:
-    judged = rows_set_aside({"a": [WAITED], "b": []}, {"host": "repo-a", "folders": [FOLDER]}, [], "")
+    judged = rows_set_aside(asked(a=[WAITED], b=[]), {"host": "repo-a", "folders": [FOLDER]}, [], "")
     assert judged["check"]["verdict"] == "unknown" and "/r/1" not in judged["check"]["reason"]
     assert [(one["host"], one["file"]["dest"]) for one in judged["reported"]] == [
         ("a", "/var/lib/fraiseql-resilience/set-aside.json"),
@@ -123,4 +133,19 @@ def test_rows_that_a_member_has_too_count_once_and_both_records_end() -> None:
 
 
 def test_the_old_directory_of_a_repaired_pg_receivewal_has_no_rows_of_its_own() -> None:
-    assert rows_set_aside({}, {"kept": "/r.kept"}, [], "")["check"]["reason"] == "no row was set aside"
+    assert rows_set_aside([], {"kept": "/r.kept"}, [], "")["check"]["reason"] == "no row was set aside"
+
+
+@pytest.mark.parametrize(("records", "verdict"), [([WAITED], "unknown"), ([], "passed")])
+def test_a_silent_pg_receivewal_may_have_confirmed_the_rows(records: t.Any, verdict: str) -> None:
+    check = rows_set_aside(asked(a=records), {"host": "repo-a", "silent": True}, [], "")["check"]
+    assert check["verdict"] == verdict and "repo-a did not answer" in check["reason"]
+
+
+def test_only_a_loss_on_the_way_to_the_primary_is_accepted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Timeline 3 also began on timeline 2, but a second restore has abandoned it."""
+    monkeypatch.setattr(history_facts, "STATE", tmp_path)
+    history_facts.accept_loss(2, "dark")
+    history_facts.accept_loss(3, "a restore")
+    history = [TimelineSwitch(1, "0/50", ""), TimelineSwitch(2, "0/90", "")]
+    assert history_facts.accepted(Source("a", "7", 4, history)) == {"1": "dark"}
