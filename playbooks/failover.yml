@@ -93,7 +93,7 @@
 
         - name: Check that the WAL of pg_receivewal is within reach
           fraiseql.resilience.require:
-            that: in_lost_region or not repository_away or cluster.receivers | length == 0 or resilience_accept_loss | default('') != ''
+            that: in_lost_region or not repository_away or cluster.receivers | length == 0 or resilience_accept_loss | default('', true) != ''
             message: >-
               pg_receivewal on {{ repository }} may hold acknowledged rows that {{ plan.candidate }} does not have, and Ansible cannot reach
               {{ repository }}. The WAL of {{ plan.candidate }} ends at {{ plan.candidate_lsn }}. No member was promoted
@@ -174,7 +174,7 @@
             # The candidate always replays the WAL that it has itself.
             require_lsn: "{{ carried.require_lsn | default(omit) }}"
             received_wal: "{{ carried.packed | default(omit) }}"
-            accepted_loss: "{{ resilience_accept_loss | default(omit) }}"
+            accepted_loss: "{{ resilience_accept_loss | default(omit, true) }}"
           delegate_to: "{{ plan.candidate | default(repository) }}"
           register: promoted
 

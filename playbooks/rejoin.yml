@@ -234,6 +234,7 @@
           not_tested: >-
             {{ ['Whether clients noticed that members were missing']
                + (['Archiving, because ' ~ silent_repositories | join(' and ') ~ ' gave no answer'] if silent_repositories else [])
+               + hostvars.localhost.set_aside.not_tested
                + (['Rows that only a member had which Patroni has rewound or rebuilt'] if cluster.engine == 'patroni' else []) }}
       vars:
         streams:

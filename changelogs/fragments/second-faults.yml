@@ -7,3 +7,5 @@ bugfixes:
   - health - the check ``store`` notices an object store that hangs, so ``detect`` names its runbook.
   - restore - names the logical slots that are lost, and does not pass while a transaction is prepared again.
   - failover - no longer waits for ``recovery_min_apply_delay``.
+  - A variable ``resilience_accept_*`` must be a reason. ``false``, ``no`` and ``null`` accepted the risk.
+  - rejoin - does not pass rows that a silent pg_receivewal may have confirmed.

@@ -57,7 +57,7 @@
     - name: fenced | End the run because the old primary is not fenced
       ansible.builtin.fail:
         msg: "{{ ansible_failed_result.msg }}"
-      when: resilience_accept_unfenced | default('') | length == 0
+      when: resilience_accept_unfenced | default('', true) | length == 0
 
     - name: fenced | Report that the old primary is not fenced
       ansible.builtin.debug:

@@ -25,12 +25,12 @@
   fraiseql.resilience.cluster_info:
     primary_within: 5
   register: overtaken
-  when: received.packed is not defined and resilience_accept_loss | default('') | length == 0
+  when: received.packed is not defined and resilience_accept_loss | default('', true) | length == 0
 
 - name: received_wal_carried | Check that the chosen standby has all confirmed WAL
   fraiseql.resilience.require:
     that: >-
-      received.packed is defined or resilience_accept_loss | default('') != ''
+      received.packed is defined or resilience_accept_loss | default('', true) != ''
       or overtaken.primary | default('', true) == plan.candidate
     message: >-
       pg_receivewal on {{ repository }} may hold acknowledged rows that {{ plan.candidate }} does not have, and its WAL could not be read:

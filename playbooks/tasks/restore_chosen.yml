@@ -25,7 +25,7 @@
     earlier: "{{ earlier.results | default([]) }}"
     member: "{{ resilience_restore_member | default(omit) }}"
     lost_region: "{{ resilience_lost_region | default(omit) }}"
-    accept_loss: "{{ resilience_accept_loss | default(omit) }}"
+    accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
     type: "{{ resilience_restore_type | default(omit) }}"
     target: "{{ resilience_restore_target | default(omit) }}"
     exclusive: "{{ resilience_restore_exclusive | default(omit) }}"

@@ -48,5 +48,5 @@
     received: "{{ receivable }}"
     serving: "{{ announced }}"
     repository_host: "{{ repository_host }}"
-    accept_loss: "{{ resilience_accept_loss | default(omit) }}"
+    accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
   register: promised

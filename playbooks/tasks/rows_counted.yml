@@ -26,7 +26,7 @@
       {{ on_members.results | fraiseql.resilience.rows_set_aside(receiver, histories.results, resilience_accept_loss | default('', true)) }}
     receiver:
       host: *repository
-      silent: "{{ cluster.engine == 'manual' and history_unasked | intersect(groups['resilience_repositories_' ~ resilience_cluster] | default([])) != [] }}"
+      silent: "{{ cluster.receivers | length > 0 and cluster.engine == 'manual' and only_received is skipped }}"
       kept: "{{ repaired.kept | default(none) }}"
       folders: "{{ only_received.folders | default([]) }}"
   delegate_to: localhost

@@ -19,6 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     ResilienceError,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import ANSWERS
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inventory import Inventory
@@ -50,7 +51,9 @@ class ActionModule(ActionBase):
             if given["state"] == "given":
                 self._demand_confirmed(variables["groups"], str(given["cluster"]))
                 return {"changed": False, "cluster": given["cluster"]}
-            _demand_whole_values(load_extra_vars(self._loader))
+            asked = load_extra_vars(self._loader)
+            _demand_whole_values(asked)
+            _demand_reasons(asked)
             inventory = Inventory(variables)
             known = [given["cluster"]] if inventory.is_cluster(given["cluster"] or "") else inventory.clusters()
             cluster = confirm(given["cluster"], given["confirmation"], known, destructive=not self._task.check_mode)
@@ -110,6 +113,20 @@ def _demand_whole_values(asked: t.Mapping[str, t.Any]) -> None:
             else "put quotes around the whole value, and run the same command again",
             next_variables=meant,
         )
+
+
+def _demand_reasons(asked: t.Mapping[str, t.Any]) -> None:
+    """Any text accepts a risk, so ``-e resilience_accept_loss=false`` would accept a loss.
+
+    :raises InputError: such a value only says yes or no.
+    """
+    for name, value in asked.items():
+        if name.startswith("resilience_accept_") and value and str(value).strip().lower() in ANSWERS:
+            raise InputError(
+                f"{name} must be a reason, because the evidence shows it",
+                given=f"{name}={value}",
+                next_step="give the reason in words, or leave the variable out, and run the same command again",
+            )
 
 
 def _meant(given: t.Iterable[str]) -> dict[str, str] | None:

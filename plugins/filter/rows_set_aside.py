@@ -46,7 +46,7 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - C(check) is for the evidence, with C(name), C(verdict) and C(reason).
+    - C(check) and C(not_tested) are for the evidence. The check has C(name), C(verdict) and C(reason).
     - C(reported) lists each C(host) and C(file) for M(fraiseql.resilience.owned_files), once the evidence is signed.
   type: dict
 """
@@ -81,6 +81,7 @@ def rows_set_aside(
     silent = receiver["host"] if receiver.get("silent") else None
     return {
         "check": history_rules.set_aside(kept, forks, accepted, reason, silent).as_dict(),
+        "not_tested": [f"Rows that only pg_receivewal on {silent} has"] if silent else [],
         "reported": [{"host": member["item"], "file": record} for member in members if member["set_aside"]]
         + [{"host": receiver["host"], "file": mark} for mark in marks],
     }

@@ -60,8 +60,8 @@ def promote(
     events: list[dict[str, t.Any]] = []
     standby = server.value("SELECT pg_is_in_recovery()") == "t"
     if standby and not check_mode:
-        if require_lsn is not None:
-            with _undelayed(server):
+        with _undelayed(server):
+            if require_lsn is not None:
                 _await_replay(server, require_lsn, timeout)
         server.value(create_slots(member))
         _leave_mark()

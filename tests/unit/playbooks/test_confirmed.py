@@ -196,6 +196,13 @@ def test_a_reason_with_spaces_is_not_cut_at_the_first_space(tmp_path: Path, name
     assert "Ansible ignored everything" not in ended.stdout
 
 
+@pytest.mark.parametrize("given", ["resilience_accept_loss=false", '{"resilience_accept_unfenced": true}'])
+def test_yes_or_no_accepts_no_risk(tmp_path: Path, given: str) -> None:
+    ended = run(tmp_path, "failover", "-e", f"resilience_confirm={CLUSTER}", "-e", given)
+    assert ended.returncode != 0
+    assert "must be a reason" in " ".join(ended.stdout.split()), ended.stdout
+
+
 def test_a_target_time_with_spaces_is_not_cut_to_midnight(tmp_path: Path) -> None:
     ended = run(tmp_path, "restore", "-e", "resilience_restore_target=2026-11-27 10:00:00+00", "--check")
     assert ended.returncode != 0

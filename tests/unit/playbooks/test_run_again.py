@@ -382,7 +382,7 @@ def test_a_run_continues_a_promotion_that_is_still_running(tmp_path: Path, prima
     tasks = tasks_of("received_wal_carried.yml")
     asked = [task for task in tasks if f"{OURS}.cluster_info" in task]
     assert [task["when"] for task in asked] == [
-        "received.packed is not defined and resilience_accept_loss | default('') | length == 0"
+        "received.packed is not defined and resilience_accept_loss | default('', true) | length == 0"
     ]
     known = {
         "plan": {"candidate": "pg-a2", "candidate_lsn": "0/5"},

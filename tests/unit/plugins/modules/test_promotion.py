@@ -28,6 +28,7 @@ def given(tmp_path: Path) -> dict[str, t.Any]:
         "timeout": 5.0,
         "require_lsn": None,
         "received_wal": None,
+        "accepted_loss": None,
         "descriptor": str(descriptor),
     }
 

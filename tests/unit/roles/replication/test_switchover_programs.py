@@ -279,7 +279,7 @@ def test_the_zero_delay_of_a_killed_failover_does_not_stay(pair: Pair, monkeypat
     pair.sql("standby", "SELECT pg_reload_conf()")
     eventually(lambda: pair.sql("standby", promotion.DELAYED) == "t")
     pair.cluster.kill()
-    promotion.promote(pair.member("standby"), "0/1", 30, check_mode=False, run=run)
+    promotion.promote(pair.member("standby"), None, 30, check_mode=False, run=run)
     assert pair.sql("standby", "SELECT 1 FROM pg_file_settings WHERE name = 'recovery_min_apply_delay'") == ""
 
 
