@@ -66,10 +66,25 @@
     - name: Promote a standby unless an earlier failover has already done it
       when: not earlier.stat.exists | default(false) and cluster.engine == 'manual'
       block:
+        # A stopped member matters only beside the lost primary, and then that primary is named.
+        - name: Read the end of the WAL on restarted standbys and stopped members
+          fraiseql.resilience.received_wal:
+            state: held
+          delegate_to: "{{ item }}"
+          loop: >-
+            {{ (cluster.members | selectattr('replays_own_wal') + (stopped if resilience_lost_primary | default('', true) else []))
+               | selectattr('ssh_answers') | map(attribute='name') | reject('==', resilience_lost_primary | default('')) }}
+          vars:
+            stopped: "{{ cluster.members | selectattr('standing', '==', 'refused') }}"
+          register: held
+          failed_when: false
+          ignore_unreachable: true
+
         - name: Choose the member to promote
           fraiseql.resilience.candidate_info: &choice
             operation: failover
             cluster: "{{ cluster | combine({'receivers': []} if repository_away else {}) }}"
+            held: "{{ held.results | default([]) }}"
             protection: "{{ protection }}"
             wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             lost: "{{ resilience_lost_primary | default(omit, true) }}"

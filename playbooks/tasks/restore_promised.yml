@@ -23,6 +23,19 @@
   register: receivable
   when: restore.type == 'default' and repository_host == 'ready' and resilience_accept_loss | default('', true) | length == 0
 
+# An earlier run that has copied the WAL of pg_receivewal has compared the members before.
+- name: restore_promised | Read which commits only the members have
+  fraiseql.resilience.received_wal:
+    state: held
+    lsn: "{{ receivable.end_lsn | default(window.target.end_lsn, true) }}"
+  delegate_to: "{{ item }}"
+  loop: "{{ restore.members | map('extract', hostvars) | rejectattr('new_host') | map(attribute='inventory_hostname') }}"
+  register: held
+  failed_when: false
+  when:
+    - restore.type == 'default' and cluster.primary is none and window.target is defined
+    - "'required' not in earlier.results | map(attribute='stdout', default='') | join"
+
 - name: restore_promised | Check that pg_receivewal can start with a new directory
   fraiseql.resilience.received_wal:
     state: set_aside
@@ -46,6 +59,7 @@
     restore: "{{ restore }}"
     window: "{{ window | default({}) }}"
     received: "{{ receivable }}"
+    held: "{{ held.results | default([]) }}"
     serving: "{{ announced }}"
     repository_host: "{{ repository_host }}"
     accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"

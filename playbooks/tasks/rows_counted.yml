@@ -23,7 +23,8 @@
     set_aside: "{{ judged_rows | combine({'checks': [judged_rows.check] if resilience_scenario is not defined else []}) }}"
   vars:
     judged_rows: >-
-      {{ on_members.results | fraiseql.resilience.rows_set_aside(receiver, histories.results, resilience_accept_loss | default('', true)) }}
+      {{ on_members.results | fraiseql.resilience.rows_set_aside(receiver, before, resilience_accept_loss | default('', true)) }}
+    before: "{{ [history] + histories.results }}"
     receiver:
       host: *repository
       silent: "{{ cluster.receivers | length > 0 and cluster.engine == 'manual' and only_received is skipped }}"

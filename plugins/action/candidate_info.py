@@ -31,6 +31,7 @@ class ActionModule(ActionBase):
                 "wanted": {"type": "str"},
                 "region": {"type": "str"},
                 "serving": {"type": "list", "elements": "dict", "default": []},
+                "held": {"type": "list", "elements": "dict", "default": []},
                 "accept_lacking": {"type": "str"},
                 "lost": {"type": "str"},
                 "rpo_seconds": {"type": "float"},
@@ -46,6 +47,7 @@ class ActionModule(ActionBase):
                     given["cluster"], given["wanted"], given["region"], serving, given["accept_lacking"]
                 )
             else:
+                given["cluster"] = candidate_rules.with_held_wal(given["cluster"], given["held"])
                 loss = {key: given.get(key) for key in ("rpo_seconds", "accept_loss", "lost_region")}
                 plan = candidate_rules.failover(
                     given["cluster"], given["wanted"], given["lost"], serving=serving, **loss

@@ -19,6 +19,7 @@ ARGUMENTS: t.Final[dict[str, t.Any]] = {
     "restore": {"type": "dict", "required": True},
     "window": {"type": "dict", "default": {}},
     "received": {"type": "dict", "default": {}},
+    "held": {"type": "list", "elements": "dict", "default": []},
     "serving": {"type": "dict", "default": {}},
     "repository_host": {"type": "str", "default": rules.READY, "choices": [rules.READY, rules.NEW, rules.SILENT]},
     "accept_loss": {"type": "str", "default": ""},

@@ -79,8 +79,10 @@ def rows_set_aside(
     record = {"dest": str(rejoin.STATE.with_name(rejoin.UNREPORTED)), "state": "absent"}
     marks = [{"dest": f"{one['kept']}/{receiver_rows.REPORTED}", "content": ""} for one in folders]
     silent = receiver["host"] if receiver.get("silent") else None
+    doubts = [f"{silent} did not answer, so the WAL of pg_receivewal was not read"] if silent else []
+    doubts += [f"Commits of {name} wait for no standby" for one in histories for name in one.get("unwaited", [])]
     return {
-        "check": history_rules.set_aside(kept, forks, accepted, reason, silent).as_dict(),
+        "check": history_rules.set_aside(kept, forks, accepted, reason, doubts).as_dict(),
         "not_tested": [f"Rows that only pg_receivewal on {silent} has"] if silent else [],
         "reported": [{"host": member["item"], "file": record} for member in members if member["set_aside"]]
         + [{"host": receiver["host"], "file": mark} for mark in marks],

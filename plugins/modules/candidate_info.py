@@ -36,6 +36,11 @@ options:
     type: list
     elements: dict
     default: []
+  held:
+    description: The results of a loop over members with M(fraiseql.resilience.received_wal) and C(state=held).
+    type: list
+    elements: dict
+    default: []
   accept_lacking:
     description: The reason why the new primary may lack a library or a locale, for O(operation=switchover).
     type: str

@@ -99,7 +99,7 @@ members:
   description: >-
     State of each member, with name, region, standing (primary, standby, stalled, starting, refused, unseen), reason,
     reading_seconds, ssh_answers, version, system_id, timeline, archived_timeline,
-    written_lsn, replayed_lsn, replay_paused,
+    written_lsn, replays_own_wal, replayed_lsn, replay_paused,
     replay_age_seconds, receiving_from, synchronous_standby_names, settings, senders, slots, archiver, weakened,
     logical_slots, login_refused, hears_primary, unconfirmed,
     replay_waits_for, lag_bytes (not received), unreplayed_bytes (received, but not replayed).

@@ -59,6 +59,12 @@ primary:
   description: The primary's name, system_id, timeline and history.
   returned: without O(primary)
   type: dict
+unwaited:
+  description: The roles and databases with C(synchronous_commit) off or local. Their commits wait for no standby.
+  returned: without O(primary)
+  type: list
+  elements: str
+  sample: [role batch in database shop]
 accepted:
   description: By timeline, why a failover to this member, or its restore, was allowed to lose that timeline's end.
   returned: with O(primary)
@@ -91,6 +97,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     received_wal,
     receiver_fork,
     rejoin,
+    serving_facts,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import RECEIVER, Witness
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
@@ -102,6 +109,7 @@ def of_primary(member: dict[str, t.Any]) -> dict[str, t.Any]:
     return {
         "primary": {**source._asdict(), "history": [asdict(one) for one in source.history]},
         "witnesses": [one._asdict() for one in history_facts.repositories(member, source.system_id, run)],
+        "unwaited": serving_facts.unwaited(member, run=run),
     }
 
 

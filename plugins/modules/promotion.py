@@ -122,9 +122,10 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         # While a switchover is prepared here, restore_command finds no WAL.
         if not check_mode and armed.state(armed.PROMOTION).get("state") == "armed":
             armed.disarm(armed.PROMOTION, run=run)
-        pieces = received_wal.unpacked(given["received_wal"])
-        received_wal.deliver(member, pieces, check_mode=check_mode)
-        promoted = promotion.promote(member, given["require_lsn"], given["timeout"], check_mode=check_mode, run=run)
+        pieces, lsn = received_wal.unpacked(given["received_wal"]), given["require_lsn"]
+        if not (pieces and lsn and received_wal.has_record(member, pieces[0]["segment"], lsn, run=run)):
+            received_wal.deliver(member, pieces, check_mode=check_mode)
+        promoted = promotion.promote(member, lsn, given["timeout"], check_mode=check_mode, run=run)
         if given["accepted_loss"] and not check_mode:
             history_facts.accept_loss(promoted["timeline"], given["accepted_loss"])
         return promoted

@@ -26,6 +26,7 @@ options:
       - V(measured) returns how far the WAL of O(source) reaches beyond O(lsn). Run it after the old primary is fenced.
       - V(taken) does the same, and returns that WAL. It leaves out WAL segments that the repository has, because the
         candidate gets them from there.
+      - V(held) runs on a member, which may be stopped. It returns where the WAL on its disk ends.
       - V(delivered) writes that WAL to where the candidate's C(restore_command) finds it.
       - V(set_aside) renames the folder of pg_receivewal and starts it with an empty one. Use it when the cluster is
         restored to an earlier point.
@@ -38,7 +39,7 @@ options:
         rows to C(rows.jsonl) in that folder. It leaves out folders with a file C(reported).
     type: str
     required: true
-    choices: [measured, taken, delivered, set_aside, detached, attached, repaired, read]
+    choices: [measured, taken, held, delivered, set_aside, detached, attached, repaired, read]
   source:
     description: >-
       Which WAL to read for V(measured) and V(taken). V(receiver) is pg_receivewal, V(standby) is the standby on this
@@ -50,7 +51,9 @@ options:
     description: Number of the candidate's timeline, for V(measured) and V(taken).
     type: int
   lsn:
-    description: WAL position (LSN) where the candidate's own WAL ends, for V(measured) and V(taken).
+    description:
+      - WAL position (LSN) where the candidate's own WAL ends, for V(measured) and V(taken).
+      - V(held) counts the commits after it.
     type: str
   max_bytes:
     description: Bytes of WAL to copy at most, for V(measured) and V(taken). The module fails if there is more.
@@ -84,8 +87,8 @@ options:
     type: str
   descriptor:
     description: >-
-      JSON file that describes this host. By default C(/etc/fraiseql-resilience/member.json) for V(delivered) and
-      O(source=standby), else C(/etc/fraiseql-resilience/repository.json).
+      JSON file that describes this host. By default C(/etc/fraiseql-resilience/member.json) for V(delivered), V(held)
+      and O(source=standby), else C(/etc/fraiseql-resilience/repository.json).
     type: path
 """
 
@@ -125,9 +128,17 @@ ahead_bytes:
   sample: 272
 end_lsn:
   description: WAL position (LSN) where its last complete record ends. None if it does not reach beyond O(lsn).
-  returned: for measured and taken
+  returned: for measured, taken and held
   type: str
   sample: 0/5000258
+timeline:
+  description: The newest timeline of the member's WAL. None if it has no WAL.
+  returned: for held
+  type: int
+commits:
+  description: The transactions after O(lsn) that changed data. None if the WAL does not reach back to O(lsn).
+  returned: for held
+  type: int
 require_lsn:
   description:
     - WAL position (LSN) that the candidate reaches when it has replayed all of this WAL.
@@ -178,7 +189,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 
 #: Seconds to wait for another run of this module on the same host.
 WAIT_SECONDS = 120.0
-STATES = ("measured", "taken", "delivered", "set_aside", "detached", "attached", "repaired", "read")
+STATES = ("measured", "taken", "held", "delivered", "set_aside", "detached", "attached", "repaired", "read")
 
 
 def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
@@ -189,6 +200,9 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         before = received_wal.demanded()
         require_lsn = received_wal.demand(lsn or None, member["os_user"], check_mode=check_mode)
         return {"changed": bool(laid) or require_lsn != before, "segments": laid, "require_lsn": require_lsn}
+    if given["state"] == "held":
+        member, lsn = armed.member(given["descriptor"] or armed.MEMBER), given["lsn"] and checked_lsn(given["lsn"])
+        return {"changed": False, **received_wal.on_disk(member, lsn, run=run)}
     if given["state"] in ("measured", "taken"):
         return measured(given)
     repository = received_wal.describe(given["descriptor"] or received_wal.REPOSITORY)
@@ -207,7 +221,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 
 def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
     if given["source"] == "standby":
-        source = received_wal.standby(armed.member(given["descriptor"] or armed.MEMBER), run=run)
+        source = received_wal.standby(armed.member(given["descriptor"] or armed.MEMBER))
     else:
         source = received_wal.receiver(received_wal.describe(given["descriptor"] or received_wal.REPOSITORY))
     lsn = checked_lsn(given["lsn"])
@@ -257,7 +271,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        changes = not module.check_mode and module.params["state"] not in ("measured", "taken")
+        changes = not module.check_mode and module.params["state"] not in ("measured", "taken", "held")
         with alone("received-wal", "received_wal", wait=WAIT_SECONDS, needed=changes):
             result = act(module.params, module.check_mode)
     except ResilienceError as error:

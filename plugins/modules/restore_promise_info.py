@@ -35,6 +35,11 @@ options:
     description: The result of M(fraiseql.resilience.received_wal) for the WAL after the end of the archive.
     type: dict
     default: {}
+  held:
+    description: The results of a loop over members with M(fraiseql.resilience.received_wal) and C(state=held).
+    type: list
+    elements: dict
+    default: []
   serving:
     description: The result of M(fraiseql.resilience.serving_info) on a member, before the restore.
     type: dict

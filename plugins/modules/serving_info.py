@@ -73,6 +73,17 @@ prepared:
   type: list
   elements: str
   sample: ["'order-17' in database shop"]
+unwaited:
+  description: The roles and databases with C(synchronous_commit) off or local. Their commits wait for no standby.
+  returned: success
+  type: list
+  elements: str
+  sample: [role batch in database shop]
+subscriptions:
+  description: The subscriptions of logical replication.
+  returned: success
+  type: list
+  elements: str
 unread:
   description: The databases that could not be read.
   returned: success

@@ -139,3 +139,72 @@ def test_a_setting_that_is_too_low_ends_a_rejoin_without_a_restore(fresh_lab: La
     failed = lab.play("rejoin", tmp_path, seconds=SECONDS)
     assert failed.rc != 0 and "max_connections = 50 is a lower setting" in failed.said, failed.said[-3000:]
     assert all(answer(lab, name, f"ls {DATA}/not-restored") for name in standbys)
+
+
+def only_the_members_get_rows(lab: Lab, *holders: str) -> None:
+    """Commit 500 rows that pg_receivewal and the other members do not get."""
+    lab.said("repo-a", "systemctl stop resilience-receivewal")
+    for name in set(lab.standbys) - set(holders):
+        lab.said(name, f"systemctl stop {UNIT}")
+    lab.sql("pg-a1", "CREATE TABLE acknowledged AS SELECT generate_series(1, 500)")
+
+
+def test_a_restarted_standby_keeps_the_wal_that_it_has_not_replayed(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql("pg-a2", "ALTER SYSTEM SET recovery_min_apply_delay = '1h'")
+    lab.sql("pg-a2", "SELECT pg_reload_conf()")
+    for statement in (
+        "CREATE TABLE bulk AS SELECT generate_series(1, 100000)",
+        "SELECT pg_switch_wal()",
+        "DROP TABLE bulk",
+    ):
+        lab.sql("pg-a1", statement)
+    only_the_members_get_rows(lab, "pg-a2")
+    switch(lab, "kill", "pg-a1")
+    for name in ("pg-a2", "pg-b1"):
+        lab.said(name, f"systemctl restart {UNIT}")
+        assert eventually(lambda name=name: in_recovery(lab, name), seconds=60)
+    lab.said("repo-a", "systemctl start --no-block resilience-receivewal")
+    succeeded(lab, "failover", tmp_path)
+    assert lab.value("pg-a2", ROWS) == "500"
+
+    # The first primary has never followed the second one, so the next failover does not need its answer.
+    switch(lab, "kill", "pg-a2")
+    switch(lab, "start", "pg-a1")
+    assert eventually(lambda: lab.answers("pg-a1"), seconds=60)
+    succeeded(lab, "failover", tmp_path, lost_primary="pg-a2")
+    assert lab.value("pg-b1", ROWS) == "500"
+
+
+def test_a_restore_replaces_no_stopped_member_with_newer_commits(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    only_the_members_get_rows(lab, "pg-a2")
+    lab.said("pg-a1", f"systemctl kill --signal=KILL {UNIT}; rm {DATA}/global/pg_control")
+    lab.said("pg-a2", f"systemctl stop {UNIT}")
+    refused = lab.play("restore", tmp_path, seconds=SECONDS)
+    assert refused.rc != 0 and "the WAL of pg-a1 and pg-a2 is newer" in refused.said, refused.said[-4000:]
+    succeeded(lab, "restore", tmp_path, accept_loss="a test")
+    assert answer(lab, "pg-a1", f"ls {DATA}.kept-*/pg_wal")
+
+
+def test_commits_that_wait_for_no_standby_and_subscriptions_are_named(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql("pg-a1", "CREATE SUBSCRIPTION orders CONNECTION '' PUBLICATION orders WITH (connect = false)")
+    lab.sql("pg-a1", "ALTER DATABASE postgres SET synchronous_commit = local")
+    replayed = "SELECT count(*) FROM pg_db_role_setting WHERE setrole = 0 AND setconfig::text ~ 'synchronous_commit'"
+    assert eventually(lambda: lab.value("pg-a2", replayed) == "1", seconds=60)
+    only_the_members_get_rows(lab)
+    switch(lab, "kill", "pg-a1")
+    for name in ("pg-a2", "pg-b1"):
+        lab.said(name, f"systemctl start {UNIT}")
+        assert eventually(lambda name=name: in_recovery(lab, name), seconds=60)
+    succeeded(lab, "failover", tmp_path)
+    [report] = tmp_path.glob("*-failover-lab/report.json")
+    for announced in ("the last commits of database postgres may be lost", "orders in database postgres"):
+        assert announced in report.read_text(encoding="utf-8")
+    switch(lab, "start", "pg-a1")
+    assert eventually(lambda: lab.answers("pg-a1"), seconds=60)
+    rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert rejoined.rc != 0 and "Commits of database postgres wait for no standby" in rejoined.said, rejoined.said[
+        -4000:
+    ]

@@ -114,8 +114,9 @@ def version_warnings(restores: Sequence[Restored], version: str | None) -> Itera
 
 
 def clock_warnings(*files: Sequence[Record]) -> Iterator[Told]:
-    """Warn about timestamps that contradict the order of the lines."""
-    for lines in files:
+    """Warn about timestamps that contradict the order of the lines. An adopted backup gets its line late."""
+    for file in files:
+        lines = [line for line in file if not line.get("adopted")]
         times = [records.moment(line, "utc") for line in lines]
         wrong = [line for line, good in zip(times, records.trusted_times(times), strict=True) if not good and line]
         if wrong:

@@ -101,7 +101,7 @@ def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
     :raises RefusedError: such a member does not answer.
     """
     confirmers = _confirmers(cluster, plan, protection)
-    silent = [one["name"] for one in confirmers if one["standing"] != "standby"]
+    silent = [one["name"] for one in confirmers if one["standing"] != "standby" or one["written_lsn"] is None]
     # With sync_strict, each of them has every acknowledged commit.
     if silent and (protection != STRICT or len(silent) == len(confirmers)):
         names = " and ".join(silent)
@@ -134,10 +134,14 @@ def in_failover(cluster: Facts, plan: Facts, protection: str) -> dict[str, t.Any
 
 
 def _confirmers(cluster: Facts, plan: Facts, protection: str) -> list[Facts]:
-    """The members that may have confirmed commits of the lost primary: the others of its region."""
+    """The members that may have confirmed commits of the lost primary: the others of its region.
+
+    A member whose WAL ends on an earlier timeline has never followed that primary.
+    """
     lost = [one["name"] for one in plan["lost"]]
     regions = {one["region"] for one in cluster["members"] if one["name"] in lost and protection != "async"}
-    return [one for one in cluster["members"] if one["region"] in regions and one["name"] not in lost]
+    near = [one for one in cluster["members"] if one["region"] in regions and one["name"] not in lost]
+    return [one for one in near if (one["timeline"] or plan["timeline"]) >= plan["timeline"]]
 
 
 def _confirmed_bytes(cluster: Facts, plan: Facts, protection: str) -> int:

@@ -66,6 +66,7 @@ SELECT json_build_object(
         WHERE name ~ '^[0-9A-F]{8}[.]history$') END,
   'written_lsn', CASE WHEN in_recovery
       THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) ELSE pg_current_wal_flush_lsn() END,
+  'replays_own_wal', in_recovery AND pg_last_wal_receive_lsn() IS NULL,
   'replayed_lsn', CASE WHEN in_recovery THEN pg_last_wal_replay_lsn() END,
   'replay_paused', CASE WHEN in_recovery THEN pg_is_wal_replay_paused() ELSE false END,
   'replay_age_seconds', CASE WHEN in_recovery

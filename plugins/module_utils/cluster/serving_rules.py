@@ -38,6 +38,10 @@ class Serving:
         source = self.read.get(primary) or self.read.get(candidate, {})
         if source.get("unlogged"):
             found.append(f"these unlogged tables lose all their rows: {listed(source['unlogged'])}")
+        if primary is None and source.get("unwaited"):
+            found.append(f"the last commits of {listed(source['unwaited'])} may be lost: they wait for no standby")
+        if primary is None and source.get("subscriptions"):
+            found.append(f"these subscriptions may skip the last changes: {listed(source['subscriptions'])}")
         if unread := sorted({*source.get("unread", []), *self.read.get(candidate, {}).get("unread", [])}):
             found.append(f"extensions and unlogged tables of these databases were not checked: {listed(unread)}")
         if candidate in self.failed:

@@ -66,6 +66,8 @@ class Member(t.NamedTuple):
     archived_timeline: int | None = None
     #: Primary: flushed. Standby: received.
     written_lsn: str | None = None
+    #: The standby has not reached the end of its WAL since its start, so it may have more than ``written_lsn``.
+    replays_own_wal: bool = False
     replayed_lsn: str | None = None
     replay_paused: bool | None = None
     replay_age_seconds: float | None = None

@@ -250,6 +250,25 @@ def failover(
     return plan
 
 
+def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dict[str, t.Any]:
+    """The cluster, corrected by the WAL on the members' disks.
+
+    :param held: results of the module received_wal with state=held. Each has ``item``, the member's name.
+    """
+    read = {one["item"]: one for one in held if one.get("timeline")}
+
+    def corrected(member: Seen) -> Seen:
+        disk = read.get(member["name"])
+        if not member.get("replays_own_wal"):
+            return {**member, "timeline": member["timeline"] or (disk and disk["timeline"])}
+        if disk is None:
+            return {**member, "written_lsn": None}
+        # A standby that replays from the archive may be further than the segments on its disk.
+        return {**member, "written_lsn": max(member["written_lsn"], disk["end_lsn"], key=lsn_number)}
+
+    return {**cluster, "members": [corrected(member) for member in _members(cluster)]}
+
+
 def _demand_not_replaced(cluster: t.Mapping[str, t.Any]) -> None:
     """A switchover would give the history of a replaced primary the highest timeline number."""
     for hazard in cluster.get("hazards", []):

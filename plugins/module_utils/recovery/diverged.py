@@ -134,7 +134,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
         for path in own:
             shutil.copy2(path, unfinished / "wal" / path.name)
     written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
-    changes = _changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
+    changes = changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
     rows, tables = read_rows(member, written, run=run) if written.transactions else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
@@ -159,10 +159,10 @@ def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner)
     if control is None or fork_lsn is None or not own:
         return None
     size = control.wal_segment_bytes
-    return _changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
+    return changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
 
 
-def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
+def changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
     """Only WAL that reaches back to the fork proves that there is no such transaction."""
     first = min(_start_of(path.name, segment_bytes) for path in own)
     return written.changing() or (0 if first <= lsn_number(fork_lsn) else None)

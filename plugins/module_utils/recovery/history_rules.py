@@ -96,7 +96,7 @@ def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness], *, bloc
 
 
 def set_aside(
-    kept: t.Sequence[Record], forks: t.Collection[str], accepted: Record, reason: str, silent: str | None
+    kept: t.Sequence[Record], forks: t.Collection[str], accepted: Record, reason: str, doubts: t.Sequence[str]
 ) -> Check:
     """Judge the rows that a rejoin has set aside.
 
@@ -104,7 +104,7 @@ def set_aside(
     :param forks: the positions after which pg_receivewal had confirmed WAL that the primary lacks.
     :param accepted: by timeline, the reason why a failover was allowed to lose the end of that timeline.
     :param reason: why this run may lose commits.
-    :param silent: the host of pg_receivewal, if it did not answer. Then ``forks`` is not known.
+    :param doubts: why a commit may have been acknowledged although no standby is known to have it.
     """
     kept = [one for one in kept if one.get("kept") or one.get("kept_changes")]
     # A standby with the same WAL may have confirmed these commits.
@@ -116,15 +116,12 @@ def set_aside(
             meaning = "no transaction there changed data"
         elif why:
             meaning = f"the loss is accepted: {why}"
-        elif one.get("waited") and one.get("fork_lsn") not in confirmed and not silent:
-            meaning = "no synchronous standby had confirmed them"
+        elif one.get("waited") and one.get("fork_lsn") not in confirmed and not doubts:
+            meaning = "no synchronous standby had confirmed them, so only a session that waits for none saw them commit"
         else:
             meaning, verdict = "clients may have been told that they are committed", Verdict.UNKNOWN
         lines.append(f"{_counted(one)}; {meaning}")
-    lines = lines or ["no row was set aside"]
-    if silent:
-        lines.append(f"{silent} did not answer, so the WAL of pg_receivewal was not read")
-    return Check("no_acknowledged_row_set_aside", verdict, ". ".join(lines))
+    return Check("no_acknowledged_row_set_aside", verdict, ". ".join([*(lines or ["no row was set aside"]), *doubts]))
 
 
 def _counted(one: Record) -> str:

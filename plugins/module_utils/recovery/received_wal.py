@@ -19,7 +19,6 @@ import zlib
 from dataclasses import dataclass
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import utc_now
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -29,6 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import ARCHIVED
 
 REPOSITORY = "/etc/fraiseql-resilience/repository.json"
@@ -74,14 +74,14 @@ class Source:
     """A host that may have more WAL than the candidate.
 
     ``archives``: folders with complete segments, which the candidate gets by itself.
-    ``end``: where the host's WAL ends. A standby also has files with older content after that, for later use.
+    ``recycles``: after its WAL, the host has files with older content, for later use.
     """
 
     name: str
     directory: Path
     bin_dir: str
     archives: tuple[Path, ...] = ()
-    end: int | None = None
+    recycles: bool = False
     host: str = "the repository host"
 
 
@@ -107,11 +107,29 @@ def receiver(repository: t.Mapping[str, t.Any]) -> Source | None:
     return Source(one["name"], Path(one["directory"]), repository["bin_dir"], archives)
 
 
-def standby(member: t.Mapping[str, t.Any], *, run: Runner) -> Source:
+def standby(member: t.Mapping[str, t.Any]) -> Source:
     """This host's member as a source. It received WAL from the same primary as the candidate."""
-    end = LocalServer.of(member, run).value("SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())")
-    name, directory = member["name"], Path(member["data_dir"]) / "pg_wal"
-    return Source(name, directory, member["bin_dir"], end=lsn_number(end), host=name)
+    name = member["name"]
+    return Source(name, Path(member["data_dir"]) / "pg_wal", member["bin_dir"], recycles=True, host=name)
+
+
+def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> dict[str, t.Any]:
+    """Where the WAL of this host's member ends, and its commits after ``lsn``. The keys are those of the module.
+
+    SQL cannot tell this for a stopped member, nor for a restarted standby that has not yet replayed its own WAL.
+    """
+    source = standby(member)
+    with owned_files.as_owner(source.directory / "segment", reading=True):
+        held = _held(source)
+        newest = contiguous([one for one in held if one.timeline == held[-1].timeline])
+        _last, end = ends(newest, source.bin_dir, run=run) if newest else (None, None)
+    if end is None:
+        return {"timeline": None, "end_lsn": None, "commits": 0}
+    commits: int | None = 0
+    if lsn is not None and lsn_number(lsn) < end:
+        paths, size = [one.path for one in newest], newest[0].size
+        commits = diverged.changing(diverged.told(member, lsn, paths, size, run=run), lsn, paths, size)
+    return {"timeline": newest[0].timeline, "end_lsn": lsn_text(end), "commits": commits}
 
 
 def measure(source: Source | None, timeline: int, lsn: str, most_bytes: int, *, run: Runner) -> dict[str, t.Any]:
@@ -128,8 +146,7 @@ def measure(source: Source | None, timeline: int, lsn: str, most_bytes: int, *, 
 
 def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Runner) -> dict[str, t.Any]:
     nothing = {"holder": source.name, "ahead_bytes": 0, "end_lsn": None, "pieces": []}
-    held = [one for one in segments(source.directory) if _is_segment_size(one.size)]
-    held = [one for one in held if source.end is None or one.begin < source.end]
+    held = _held(source)
     later = max((segment.timeline for segment in held), default=timeline)
     if later > timeline:
         raise UnknownError(
@@ -165,6 +182,11 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
         "require_lsn": lsn_text(last + 1),
         "pieces": [_piece(source, one, first, last) for one, (first, last) in zip(missing, parts, strict=True)],
     }
+
+
+def _held(source: Source) -> list[Segment]:
+    found = [one for one in segments(source.directory) if _is_segment_size(one.size)]
+    return [one for one in found if not source.recycles or diverged.begun(one.path, one.size)]
 
 
 def segments(directory: Path) -> list[Segment]:
@@ -203,8 +225,8 @@ def ends(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> tuple[int |
             f"{bin_dir}/pg_waldump", "--path", folder, "--timeline", str(held[0].timeline),
             "--start",
         ]  # fmt: skip
-        # The newest segment may hold no complete record yet.
-        for one in reversed(held[-2:]):
+        # An incomplete record may fill many segments.
+        for one in reversed(held):
             done = run([*argv, lsn_text(one.begin)], timeout=DUMP_SECONDS, check=False)
             last, end = last_record(done.stdout, done.stderr)
             if last is not None:
@@ -220,6 +242,15 @@ def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:
     last = lsn_number(begun[-1])
     named = [lsn_number(lsn) for lsn in re.findall(r"[0-9A-F]+/[0-9A-F]+", complaint)]
     return last, max([lsn for lsn in named if lsn > last], default=None)
+
+
+def has_record(member: t.Mapping[str, t.Any], segment: str, require_lsn: str, *, run: Runner) -> bool:
+    """Whether the member has received the last record of a copy by now. The copy could then replace longer WAL."""
+    argv = [
+        f"{member['bin_dir']}/pg_waldump", f"--path={member['data_dir']}/pg_wal", f"--timeline={int(segment[:8], 16)}",
+        f"--start={lsn_text(lsn_number(require_lsn) - 1)}", "--limit=1",
+    ]  # fmt: skip
+    return RECORD.search(run(argv, timeout=DUMP_SECONDS, user=member["os_user"], check=False).stdout) is not None
 
 
 def deliver(member: t.Mapping[str, t.Any], pieces: t.Sequence[t.Mapping[str, t.Any]], *, check_mode: bool) -> list[str]:

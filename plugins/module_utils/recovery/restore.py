@@ -377,12 +377,12 @@ def _taken_up(place: Place, state: t.Mapping[str, t.Any]) -> bool:
 
 
 def _has_old_data(place: Place, state: t.Mapping[str, t.Any], wal: Path | None) -> bool:
-    """Whether there is something to keep. Without pg_control, a linked pg_wal may still hold unarchived WAL."""
+    """Whether there is something to keep. Without pg_control, pg_wal may still hold unarchived WAL."""
     if place.whole():
         return not _taken_up(place, state)
     # A run may have been killed just before it renamed the directory.
     untouched = not _taken_up(place, state) or bool(state.get("kept") and not Path(state["kept"]).exists())
-    return untouched and wal is not None and linked_wal.has_segments(wal, place.os_user)
+    return untouched and linked_wal.has_segments(wal or place.data_dir / "pg_wal", place.os_user)
 
 
 def _tree_bytes(directory: Path) -> int:

@@ -18,6 +18,31 @@ Result = t.Mapping[str, t.Any]
 #: The repository host is set up; or it is empty; or it does not answer.
 READY, NEW, SILENT = "ready", "new", "silent"
 
+_SKIPS = "these subscriptions go on without the changes that they had received after the target: {}"
+#: What a restore to an earlier point can leave, by the list of serving_info that shows it.
+_HARMS = {
+    # Recovery ends before the first commit after its target. DROP DATABASE deletes the files before its commit.
+    "invalid": (
+        "databases_are_whole",
+        Verdict.FAILED,
+        (
+            "the recovery replayed a DROP DATABASE without its commit, so {} has no data. If you need these data, restore"
+            " to a time before the last commit that preceded the drop"
+        ),
+    ),
+    # A transaction manager does not know that a transaction which it has ended is prepared again.
+    "prepared": (
+        "no_transaction_is_in_doubt",
+        Verdict.UNKNOWN,
+        (
+            "these transactions were prepared at the target, and hold their locks: {}. Ask the owner of the data, then end"
+            " each with COMMIT PREPARED or ROLLBACK PREPARED"
+        ),
+    ),
+    # The publisher's slot does not go back, and no side reports the gap.
+    "subscriptions": ("subscriptions_have_no_gap", Verdict.UNKNOWN, f"{_SKIPS}. Copy their tables again"),
+}
+
 
 @dataclass(frozen=True)
 class Before:
@@ -33,6 +58,8 @@ class Before:
     serving: Result
     repository_host: str
     accept_loss: str
+    #: By member, the result of received_wal with state=held, after the end of the WAL that the restore has.
+    held: t.Sequence[Result] = ()
 
 
 def promise(before: Before) -> dict[str, t.Any]:
@@ -50,6 +77,10 @@ def promise(before: Before) -> dict[str, t.Any]:
     notes = [*_of_content(before.serving), *_of_slots(before.cluster["members"])]
     if before.repository_host == NEW:
         notes.append("the repository host is new, so commits that had not reached the object store cannot be restored")
+    elif before.restore["type"] == "default" and not before.cluster["primary"]:
+        notes.append("no primary answers, so its commits that reached no repository and no pg_receivewal are lost")
+    if before.restore["type"] != "default" and before.serving.get("subscriptions"):
+        notes.append(_SKIPS.format(", ".join(before.serving["subscriptions"])))
     notes += [
         f"{reason}; the members stop archiving to it until the playbook rejoin finds it healthy"
         for repo, reason in unusable.items()
@@ -65,22 +96,23 @@ def _demand_newest(before: Before) -> None:
             next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={"resilience_accept_loss": "the repository host does not answer"},
         )
-    if before.restore["timeline"] or not before.window or before.cluster["primary"]:
+    if before.restore["timeline"] or not before.window:
         return
     timeline = before.window["target"]["timeline"]
-    end = lsn_number(before.received.get("end_lsn") or before.window["target"]["end_lsn"])
-    ahead = [
-        member["name"]
-        for member in before.cluster["members"]
-        if member["standing"] == "standby"
-        and (member["timeline"] or timeline, lsn_number(member["written_lsn"] or "0/0")) > (timeline, end)
-    ]
+    asked = [one for one in before.held if not one.get("skipped")]
+    if unread := [one["item"] for one in asked if "commits" not in one]:
+        raise RefusedError(
+            f"a restore could lose commits: the WAL of {' and '.join(unread)} cannot be read",
+            next_step="repair the storage, or accept the loss with -e resilience_accept_loss=<reason>",
+            next_variables={},
+        )
+    ahead = [one["item"] for one in asked if (one["timeline"] or 0, one["commits"] != 0) > (timeline, False)]
     if ahead:
         raise RefusedError(
             f"a restore would lose commits: the WAL of {' and '.join(ahead)} is newer than that of the repositories"
             " and pg_receivewal",
-            next_step="promote a standby with the playbook failover, or accept the loss with"
-            " -e resilience_accept_loss=<reason>",
+            next_step="start PostgreSQL there if it is stopped, and promote a standby with the playbook failover; or"
+            " accept the loss with -e resilience_accept_loss=<reason>",
             next_playbook="failover",
         )
 
@@ -88,7 +120,7 @@ def _demand_newest(before: Before) -> None:
 def _demand_not_replaced(before: Before) -> None:
     """The restore follows the running primary, else the timeline that was archived last. Both may have been replaced.
 
-    Without a primary, :func:`_demand_newest` compares the standbys.
+    Without a primary, :func:`_demand_newest` compares the members.
     """
     timeline, foreign = before.window["target"]["timeline"], {one["repo"] for one in before.window["unusable"]}
     known = {one["name"]: one["timeline"] for one in before.cluster["members"] if before.cluster["primary"]}
@@ -129,30 +161,13 @@ def kept(before: Before, recovery: Result, serving: Result) -> list[Check]:
     :param recovery: the result of the module recovery_end.
     :param serving: the result of the module serving_info on the restored member.
     """
-    content = [*_content(before.serving, serving), *_destroyed(before, serving), *_revived(before, serving)]
-    return [_reached(before, recovery), *content]
-
-
-def _revived(before: Before, serving: Result) -> t.Iterator[Check]:
-    """A transaction manager does not know that a transaction which it has ended is prepared again."""
-    if before.restore["type"] != "default" and serving.get("prepared"):
-        yield Check(
-            "no_transaction_is_in_doubt",
-            Verdict.UNKNOWN,
-            f"these transactions were prepared at the target, and hold their locks: {', '.join(serving['prepared'])}."
-            " Ask the owner of the data, then end each with COMMIT PREPARED or ROLLBACK PREPARED",
-        )
-
-
-def _destroyed(before: Before, serving: Result) -> t.Iterator[Check]:
-    """Recovery ends before the first commit after its target. DROP DATABASE deletes the files before its commit."""
-    if before.restore["type"] != "default" and serving.get("invalid"):
-        yield Check(
-            "databases_are_whole",
-            Verdict.FAILED,
-            f"the recovery replayed a DROP DATABASE without its commit, so {', '.join(serving['invalid'])} has no data."
-            " If you need these data, restore to a time before the last commit that preceded the drop",
-        )
+    harms = _HARMS if before.restore["type"] != "default" else {}
+    found = [
+        Check(name, verdict, said.format(", ".join(serving[fact])))
+        for fact, (name, verdict, said) in harms.items()
+        if serving.get(fact)
+    ]
+    return [_reached(before, recovery), *_content(before.serving, serving), *found]
 
 
 def _reached(before: Before, recovery: Result) -> Check:

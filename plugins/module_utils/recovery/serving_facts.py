@@ -26,8 +26,15 @@ REPOSITORY_SECONDS = 8.0
 #: Databases that are read at the same time.
 PARALLEL = 4
 
+#: The roles and databases whose commits do not wait for a standby.
+UNWAITED = """
+SELECT coalesce(json_agg(coalesce(nullif(concat_ws(' in ', 'role ' || quote_ident(rolname),
+    'database ' || quote_ident(datname)), ''), 'all roles') ORDER BY rolname, datname), '[]')
+  FROM pg_db_role_setting LEFT JOIN pg_roles r ON r.oid = setrole LEFT JOIN pg_database d ON d.oid = setdatabase
+ WHERE EXISTS (SELECT FROM unnest(setconfig) AS one WHERE one ~* '^synchronous_commit=(off|local|false|no|0)$')
+"""
 #: Role and database settings name libraries that each login loads. An interrupted DROP DATABASE leaves the limit -2.
-OF_SERVER = """
+OF_SERVER = f"""
 SELECT json_build_object(
   'standby', pg_is_in_recovery(), 'search', current_setting('dynamic_library_path'),
   'folders', (SELECT json_object_agg(name, setting) FROM pg_config WHERE name IN ('PKGLIBDIR', 'SHAREDIR')),
@@ -37,6 +44,9 @@ SELECT json_build_object(
   'invalid', (SELECT coalesce(json_agg(datname ORDER BY datname), '[]') FROM pg_database WHERE datconnlimit = -2),
   'prepared', (SELECT coalesce(json_agg(format('%L in database %I', gid, database) ORDER BY prepared), '[]')
       FROM pg_prepared_xacts WHERE prepared < pg_postmaster_start_time()),
+  'unwaited', ({UNWAITED}),
+  'subscriptions', (SELECT coalesce(json_agg(format('%I in database %I', subname, datname) ORDER BY subname), '[]')
+      FROM pg_subscription JOIN pg_database d ON d.oid = subdbid),
   'databases', (SELECT json_agg(json_build_object('name', datname, 'locales', ARRAY[datcollate, datctype],
       'version', datcollversion, 'actual', pg_database_collation_actual_version(oid)) ORDER BY datname)
       FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1'))
@@ -87,9 +97,13 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
         "lacks": sorted(lacks),
         "unlogged": unlogged,
         "unread": unread,
-        "invalid": whole["invalid"],
-        "prepared": whole["prepared"],
+        **{key: whole[key] for key in ("invalid", "prepared", "unwaited", "subscriptions")},
     }
+
+
+def unwaited(member: Facts, *, run: Runner) -> list[str]:
+    """See :data:`UNWAITED`. Nothing shows that a session has changed the setting."""
+    return list(json.loads(LocalServer.of(member, run).value(UNWAITED)))
 
 
 def silent_repositories(member: Facts, configuration: Path, *, run: Runner) -> list[int]:

@@ -9,6 +9,7 @@ import getpass
 import json
 import os
 import random
+import struct
 import typing as t
 from pathlib import Path
 
@@ -25,6 +26,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 from ansible_collections.fraiseql.resilience.plugins.modules import received_wal as module
 
 SIZE = 64 * 1024
+#: A segment whose first page has the address 0/20000.
+SECOND = struct.pack("=8xQ", 2 * SIZE).ljust(SIZE, b"w")
 
 #: The owner of the data. The user postgres could not reach the directories of a test that runs as root.
 ME = getpass.getuser()
@@ -146,14 +149,9 @@ def test_without_a_receiver_there_is_no_extra_wal(site: Site) -> None:
 def test_recycled_files_of_a_standby_are_not_copied(site: Site) -> None:
     """A standby renames old segments for later use. Their content does not belong to their names."""
     folder = site.data / "pg_wal"
-    for name, seed in {
-        "000000030000000000000002": 1,
-        "000000030000000000000003": 8,
-        "000000030000000000000004": 9,
-    }.items():
-        (folder / name).write_bytes(wal(seed))
+    for number in (2, 3, 4):
+        (folder / f"00000003000000000000000{number}").write_bytes(SECOND)
     site.dumps["0/20000"] = (record("0/20028") + record("0/20350"), ends_at("0/20378"))
-    site.received = "0/20400"
     found = site.act("taken", source="standby")
     assert (found["holder"], found["ahead_bytes"], found["end_lsn"]) == ("pg-a2", 0x278, "0/20378")
     assert [piece["segment"] for piece in received_wal.unpacked(found["packed"])] == ["000000030000000000000002"]
@@ -165,7 +163,6 @@ def test_a_standby_cannot_make_the_candidate_write_a_huge_file(site: Site) -> No
     with (site.data / "pg_wal" / name).open("wb") as file:
         file.truncate(size)
     site.dumps["100/0"] = (record("100/28"), ends_at("100/50"))
-    site.received = "100/400"
     assert site.act("taken", source="standby")["packed"] == ""
     with pytest.raises(InputError, match="has a size that PostgreSQL does not allow"):
         site.act("delivered", packed=received_wal.packed([{"segment": name, "offset": 0, "size": size, "data": ""}]))
@@ -173,9 +170,8 @@ def test_a_standby_cannot_make_the_candidate_write_a_huge_file(site: Site) -> No
 
 def test_a_pipe_in_a_standbys_wal_does_not_block_a_failover(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     path = site.data / "pg_wal/000000030000000000000002"
-    path.write_bytes(wal(1))
+    path.write_bytes(SECOND)
     site.dumps["0/20000"] = (record("0/20350"), ends_at("0/20378"))
-    site.received = "0/20400"
 
     def replaced(argv: t.Sequence[str], **more: t.Any) -> Completed:
         if argv[0].endswith("pg_waldump"):

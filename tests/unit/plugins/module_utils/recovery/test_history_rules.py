@@ -149,3 +149,8 @@ def test_only_a_loss_on_the_way_to_the_primary_is_accepted(tmp_path: Path, monke
     history_facts.accept_loss(3, "a restore")
     history = [TimelineSwitch(1, "0/50", ""), TimelineSwitch(2, "0/90", "")]
     assert history_facts.accepted(Source("a", "7", 4, history)) == {"1": "dark"}
+
+
+def test_commits_that_wait_for_no_standby_are_acknowledged_without_one() -> None:
+    check = rows_set_aside(asked(a=[WAITED]), {}, [{"unwaited": ["database shop"]}], "")["check"]
+    assert check["verdict"] == "unknown" and "database shop" in check["reason"]

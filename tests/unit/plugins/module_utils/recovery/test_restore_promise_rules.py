@@ -37,12 +37,31 @@ def test_the_newest_state_needs_the_repository_host_or_an_accepted_loss() -> Non
         assert rules.promise(dataclasses.replace(silent, **allowed))["left_out"] == [1]
 
 
-def test_a_standby_with_newer_wal_is_not_replaced() -> None:
-    standby = {"name": "pg-a2", "standing": "standby", "timeline": None, "written_lsn": "0/5000200"}
-    cluster = {"primary": None, "members": [standby]}
-    with pytest.raises(RefusedError, match="the WAL of pg-a2 is newer"):
-        rules.promise(changed(cluster=cluster))
-    assert rules.promise(changed(cluster=cluster, received={"end_lsn": "0/5000200"}))["left_out"] == []
+@pytest.mark.parametrize(
+    ("disk", "said"),
+    [
+        ({"timeline": 2, "commits": 1}, "the WAL of pg-a2 is newer"),
+        ({"timeline": 2, "commits": None}, "the WAL of pg-a2 is newer"),
+        ({"timeline": 3, "commits": 0}, "the WAL of pg-a2 is newer"),
+        ({"msg": "input/output error"}, "the WAL of pg-a2 cannot be read"),
+    ],
+)
+def test_a_member_with_newer_commits_is_not_replaced(disk: dict[str, t.Any], said: str) -> None:
+    with pytest.raises(RefusedError, match=said):
+        rules.promise(changed(held=[{"item": "pg-a2", **disk}]))
+
+
+@pytest.mark.parametrize(("timeline", "commits"), [(2, 0), (1, 500), (None, 0)])
+def test_without_a_primary_the_plan_says_what_may_be_lost(timeline: int | None, commits: int) -> None:
+    notes = rules.promise(changed(held=[{"item": "pg-a2", "timeline": timeline, "commits": commits}]))["notes"]
+    assert "commits that reached no repository" in notes[-1]
+
+
+def test_a_subscriber_that_goes_back_in_time_does_not_pass() -> None:
+    serving = SERVING | {"subscriptions": ["orders in database shop"]}
+    before = changed(restore=NEWEST | {"type": "time"}, serving=serving)
+    assert "orders in database shop" in rules.promise(before)["notes"][-1]
+    assert rules.kept(before, {}, serving)[-1].verdict.value == "unknown"
 
 
 def test_the_newest_state_is_not_that_of_a_replaced_primary() -> None:
