@@ -26,8 +26,8 @@ _HARMS = {
         "databases_are_whole",
         Verdict.FAILED,
         (
-            "the recovery replayed a DROP DATABASE without its commit, so {} has no data. If you need these data, restore"
-            " to a time before the last commit that preceded the drop"
+            "the recovery replayed a DROP DATABASE without its commit, so {} has no data. If you need these data,"
+            " restore to a time before the last commit that preceded the drop"
         ),
     ),
     # A transaction manager does not know that a transaction which it has ended is prepared again.
@@ -35,8 +35,8 @@ _HARMS = {
         "no_transaction_is_in_doubt",
         Verdict.UNKNOWN,
         (
-            "these transactions were prepared at the target, and hold their locks: {}. Ask the owner of the data, then end"
-            " each with COMMIT PREPARED or ROLLBACK PREPARED"
+            "these transactions were prepared at the target, and hold their locks: {}. Ask the owner of the data,"
+            " then end each with COMMIT PREPARED or ROLLBACK PREPARED"
         ),
     ),
     # The publisher's slot does not go back, and no side reports the gap.
