@@ -73,9 +73,9 @@
           delegate_to: "{{ item }}"
           loop: >-
             {{ (cluster.members | selectattr('replays_own_wal') + (stopped if resilience_lost_primary | default('', true) else []))
-               | selectattr('ssh_answers') | map(attribute='name') | reject('==', resilience_lost_primary | default('')) }}
+               | map(attribute='name') | reject('==', resilience_lost_primary | default('')) }}
           vars:
-            stopped: "{{ cluster.members | selectattr('standing', '==', 'refused') }}"
+            stopped: "{{ cluster.members | selectattr('standing', '==', 'refused') | selectattr('ssh_answers') }}"
           register: held
           failed_when: false
           ignore_unreachable: true

@@ -9,3 +9,8 @@ bugfixes:
   - failover - no longer waits for ``recovery_min_apply_delay``.
   - A variable ``resilience_accept_*`` must be a reason. ``false``, ``no`` and ``null`` accepted the risk.
   - rejoin - does not pass rows that a silent pg_receivewal may have confirmed.
+  - failover - reads the disk of a restarted standby, and no longer replaces its WAL with a shorter copy.
+  - restore - compares the WAL of stopped members, too, and keeps a data directory without ``pg_control``.
+  - Plans name subscriptions, and roles and databases whose commits wait for no standby.
+  - restore_table - the printed SQL no longer switches off the timeouts of a pooled session.
+  - rejoin and switchover - an empty, preallocated segment no longer hides the WAL from pg_waldump.

@@ -23,18 +23,25 @@
   register: receivable
   when: restore.type == 'default' and repository_host == 'ready' and resilience_accept_loss | default('', true) | length == 0
 
-# An earlier run that has copied the WAL of pg_receivewal has compared the members before.
-- name: restore_promised | Read which commits only the members have
-  fraiseql.resilience.received_wal:
-    state: held
-    lsn: "{{ receivable.end_lsn | default(window.target.end_lsn, true) }}"
-  delegate_to: "{{ item }}"
-  loop: "{{ restore.members | map('extract', hostvars) | rejectattr('new_host') | map(attribute='inventory_hostname') }}"
-  register: held
-  failed_when: false
-  when:
-    - restore.type == 'default' and cluster.primary is none and window.target is defined
-    - "'required' not in earlier.results | map(attribute='stdout', default='') | join"
+- name: restore_promised | Compare the members' own WAL with the WAL that the restore has
+  when: restore.type == 'default' and cluster.primary is none and window.target is defined
+  block:
+    - name: restore_promised | Read how much WAL an earlier run has copied from pg_receivewal
+      fraiseql.resilience.received_wal:
+        state: delivered
+      delegate_to: "{{ restore.member }}"
+      register: copied_before
+      when: not member_is_new
+
+    - name: restore_promised | Read which commits only the members have
+      fraiseql.resilience.received_wal:
+        state: held
+        lsn: "{{ receivable.end_lsn | default(window.target.end_lsn, true) }}"
+        require_lsn: "{{ copied_before.require_lsn | default(omit, true) }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ restore.members | map('extract', hostvars) | rejectattr('new_host') | map(attribute='inventory_hostname') }}"
+      register: held
+      failed_when: false
 
 - name: restore_promised | Check that pg_receivewal can start with a new directory
   fraiseql.resilience.received_wal:

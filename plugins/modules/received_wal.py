@@ -53,7 +53,7 @@ options:
   lsn:
     description:
       - WAL position (LSN) where the candidate's own WAL ends, for V(measured) and V(taken).
-      - V(held) counts the commits after it.
+      - V(held) counts the commits after it, or after O(require_lsn) if that is later.
     type: str
   max_bytes:
     description: Bytes of WAL to copy at most, for V(measured) and V(taken). The module fails if there is more.
@@ -136,7 +136,7 @@ timeline:
   returned: for held
   type: int
 commits:
-  description: The transactions after O(lsn) that changed data. None if the WAL does not reach back to O(lsn).
+  description: The commits after O(lsn). None if the WAL does not reach back to O(lsn).
   returned: for held
   type: int
 require_lsn:
@@ -184,7 +184,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, received_wal, receiver_rows
 
 #: Seconds to wait for another run of this module on the same host.
@@ -201,7 +201,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         require_lsn = received_wal.demand(lsn or None, member["os_user"], check_mode=check_mode)
         return {"changed": bool(laid) or require_lsn != before, "segments": laid, "require_lsn": require_lsn}
     if given["state"] == "held":
-        member, lsn = armed.member(given["descriptor"] or armed.MEMBER), given["lsn"] and checked_lsn(given["lsn"])
+        member = armed.member(given["descriptor"] or armed.MEMBER)
+        lsn = max(map(checked_lsn, filter(None, (given["lsn"], given["require_lsn"]))), key=lsn_number, default=None)
         return {"changed": False, **received_wal.on_disk(member, lsn, run=run)}
     if given["state"] in ("measured", "taken"):
         return measured(given)

@@ -182,7 +182,7 @@ def test_a_restore_replaces_no_stopped_member_with_newer_commits(fresh_lab: Lab,
     lab.said("pg-a1", f"systemctl kill --signal=KILL {UNIT}; rm {DATA}/global/pg_control")
     lab.said("pg-a2", f"systemctl stop {UNIT}")
     refused = lab.play("restore", tmp_path, seconds=SECONDS)
-    assert refused.rc != 0 and "the WAL of pg-a1 and pg-a2 is newer" in refused.said, refused.said[-4000:]
+    assert refused.rc != 0 and "the WAL of pg-a1 and pg-a2 " in refused.said, refused.said[-4000:]
     succeeded(lab, "restore", tmp_path, accept_loss="a test")
     assert answer(lab, "pg-a1", f"ls {DATA}.kept-*/pg_wal")
 

@@ -101,7 +101,7 @@ def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
     :raises RefusedError: such a member does not answer.
     """
     confirmers = _confirmers(cluster, plan, protection)
-    silent = [one["name"] for one in confirmers if one["standing"] != "standby" or one["written_lsn"] is None]
+    silent = [one["name"] for one in confirmers if one["standing"] != "standby" or one.get("replays_own_wal")]
     # With sync_strict, each of them has every acknowledged commit.
     if silent and (protection != STRICT or len(silent) == len(confirmers)):
         names = " and ".join(silent)

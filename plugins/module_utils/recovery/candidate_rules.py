@@ -255,16 +255,17 @@ def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dic
 
     :param held: results of the module received_wal with state=held. Each has ``item``, the member's name.
     """
-    read = {one["item"]: one for one in held if one.get("timeline")}
+    read = {one["item"]: one for one in held if "timeline" in one}
 
     def corrected(member: Seen) -> Seen:
         disk = read.get(member["name"])
-        if not member.get("replays_own_wal"):
-            return {**member, "timeline": member["timeline"] or (disk and disk["timeline"])}
         if disk is None:
-            return {**member, "written_lsn": None}
+            return member
+        if member["standing"] != "standby":
+            return {**member, "timeline": disk["timeline"]}
         # A standby that replays from the archive may be further than the segments on its disk.
-        return {**member, "written_lsn": max(member["written_lsn"], disk["end_lsn"], key=lsn_number)}
+        end = max(member["written_lsn"], disk["end_lsn"] or "0/0", key=lsn_number)
+        return {**member, "written_lsn": end, "replays_own_wal": False}
 
     return {**cluster, "members": [corrected(member) for member in _members(cluster)]}
 
@@ -469,6 +470,8 @@ def _cannot_serve(member: Seen) -> str | None:
         return "its WAL position is unknown"
     if member["replay_paused"]:
         return "its replay is paused"
+    if member.get("replays_own_wal"):
+        return "it has not yet replayed the WAL on its disk"
     return None
 
 
@@ -506,7 +509,7 @@ def _remedy(old: Seen, others: list[Seen]) -> dict[str, t.Any]:
             "next_variables": {},
         }
     if not paused:
-        return {"next_playbook": "restore"}
+        return {"next_playbook": "status" if any(one.get("replays_own_wal") for one in others) else "restore"}
     return _resumed(max(paused, key=lambda one: lsn_number(one["written_lsn"])))
 
 

@@ -14,6 +14,7 @@ import contextlib
 import json
 import shutil
 import struct
+import tempfile
 import typing as t
 from dataclasses import replace
 from datetime import datetime, timezone
@@ -134,7 +135,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
         for path in own:
             shutil.copy2(path, unfinished / "wal" / path.name)
     written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
-    changes = changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
+    changes = _changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
     rows, tables = read_rows(member, written, run=run) if written.transactions else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
@@ -159,10 +160,10 @@ def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner)
     if control is None or fork_lsn is None or not own:
         return None
     size = control.wal_segment_bytes
-    return changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
+    return _changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
 
 
-def changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
+def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
     """Only WAL that reaches back to the fork proves that there is no such transaction."""
     first = min(_start_of(path.name, segment_bytes) for path in own)
     return written.changing() or (0 if first <= lsn_number(fork_lsn) else None)
@@ -185,6 +186,20 @@ def begun(segment: Path, segment_bytes: int) -> bool:
     return bool(address == _start_of(segment.name, segment_bytes))
 
 
+@contextlib.contextmanager
+def linked(own: t.Iterable[Path]) -> t.Iterator[str]:
+    """A folder with links to only these segments, under names that pg_waldump accepts.
+
+    pg_waldump reads the segment size from any file of its folder, and ends at once if that file is still empty.
+    """
+    # Another user reads it, and TMPDIR may be private.
+    with tempfile.TemporaryDirectory(prefix="resilience-wal-", dir="/tmp") as folder:
+        Path(folder).chmod(0o755)
+        for name, path in {path.name[:24]: path for path in sorted(own, reverse=True)}.items():
+            Path(folder, name).symlink_to(path)
+        yield folder
+
+
 def told(
     member: t.Mapping[str, t.Any], fork_lsn: str, own: t.Sequence[Path], segment_bytes: int, *, run: Runner
 ) -> Written:
@@ -194,13 +209,14 @@ def told(
         begin, end, written.newest = first, first, 0
         while end < last:
             end = min(end + WINDOW_BYTES, last)
-            argv = [
-                f"{member['bin_dir']}/pg_waldump", f"--path={own[0].parent}", f"--timeline={timeline}",
-                f"--start={lsn_text(begin)}", f"--end={lsn_text(end)}",
-                "--rmgr=Transaction", "--rmgr=Heap", "--rmgr=Heap2",
-            ]  # fmt: skip
-            # pg_waldump ends with an error at the end of WAL. Its output until then is valid.
-            words = run(argv, timeout=WALDUMP_SECONDS, user=member["os_user"], check=False).stdout
+            with linked(own) as folder:
+                argv = [
+                    f"{member['bin_dir']}/pg_waldump", f"--path={folder}", f"--timeline={timeline}",
+                    f"--start={lsn_text(begin)}", f"--end={lsn_text(end)}",
+                    "--rmgr=Transaction", "--rmgr=Heap", "--rmgr=Heap2",
+                ]  # fmt: skip
+                # pg_waldump ends with an error at the end of WAL. Its output until then is valid.
+                words = run(argv, timeout=WALDUMP_SECONDS, user=member["os_user"], check=False).stdout
             written.take(words.splitlines())
             # pg_waldump left out a record that crosses the end of the window, so the next window begins before it.
             begin = max(begin, written.newest)

@@ -13,7 +13,6 @@ import base64
 import json
 import os
 import re
-import tempfile
 import typing as t
 import zlib
 from dataclasses import dataclass
@@ -21,7 +20,7 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import utc_now
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
     RefusedError,
@@ -43,6 +42,7 @@ MOST_SEGMENT_BYTES = 2**30
 SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?")
 #: The position of a record in pg_waldump's output.
 RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
+COMMIT = re.compile(r"desc: (?:COMMIT|PREPARE)")
 #: Where the value of the option ``packed`` comes from, for error messages.
 PACKED = "the return value 'packed' of the module received_wal with state=taken"
 DUMP_SECONDS = 60.0
@@ -122,14 +122,16 @@ def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> d
     with owned_files.as_owner(source.directory / "segment", reading=True):
         held = _held(source)
         newest = contiguous([one for one in held if one.timeline == held[-1].timeline])
-        _last, end = ends(newest, source.bin_dir, run=run) if newest else (None, None)
-    if end is None:
-        return {"timeline": None, "end_lsn": None, "commits": 0}
-    commits: int | None = 0
-    if lsn is not None and lsn_number(lsn) < end:
-        paths, size = [one.path for one in newest], newest[0].size
-        commits = diverged.changing(diverged.told(member, lsn, paths, size, run=run), lsn, paths, size)
-    return {"timeline": newest[0].timeline, "end_lsn": lsn_text(end), "commits": commits}
+        if not newest:
+            return {"timeline": None, "end_lsn": None, "commits": 0}
+        _last, end = ends(newest, source.bin_dir, run=run)
+        commits: int | None = 0
+        if lsn is not None and lsn_number(lsn) < newest[0].begin:
+            commits = None
+        elif lsn is not None:
+            dump = _dump(newest, source.bin_dir, lsn_number(lsn), run, "--rmgr", "Transaction")
+            commits = len(COMMIT.findall(dump.stdout))
+    return {"timeline": newest[0].timeline, "end_lsn": end and lsn_text(end), "commits": commits}
 
 
 def measure(source: Source | None, timeline: int, lsn: str, most_bytes: int, *, run: Runner) -> dict[str, t.Any]:
@@ -217,21 +219,20 @@ def contiguous(found: t.Sequence[Segment]) -> list[Segment]:
 
 def ends(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> tuple[int | None, int | None]:
     """Where the last complete record begins, and where it ends."""
-    with tempfile.TemporaryDirectory(prefix="resilience-wal-") as folder:
-        for one in held:
-            # pg_waldump does not accept the file name of a segment that is still being received.
-            (Path(folder) / one.name).symlink_to(one.path)
-        argv = [
-            f"{bin_dir}/pg_waldump", "--path", folder, "--timeline", str(held[0].timeline),
-            "--start",
-        ]  # fmt: skip
-        # An incomplete record may fill many segments.
-        for one in reversed(held):
-            done = run([*argv, lsn_text(one.begin)], timeout=DUMP_SECONDS, check=False)
-            last, end = last_record(done.stdout, done.stderr)
-            if last is not None:
-                return last, end or held[-1].begin + held[-1].size
+    # An incomplete record may fill many segments.
+    for one in reversed(held):
+        done = _dump(held, bin_dir, one.begin, run)
+        last, end = last_record(done.stdout, done.stderr)
+        if last is not None:
+            return last, end or held[-1].begin + held[-1].size
     return None, None
+
+
+def _dump(held: t.Sequence[Segment], bin_dir: str, start: int, run: Runner, *options: str) -> Completed:
+    """pg_waldump ends with an error at the end of WAL. Its output until then is valid."""
+    with diverged.linked(one.path for one in held) as folder:
+        argv = [f"{bin_dir}/pg_waldump", "--path", folder, "--timeline", str(held[0].timeline), *options]
+        return run([*argv, "--start", lsn_text(start)], timeout=DUMP_SECONDS, check=False)
 
 
 def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:
@@ -246,11 +247,11 @@ def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:
 
 def has_record(member: t.Mapping[str, t.Any], segment: str, require_lsn: str, *, run: Runner) -> bool:
     """Whether the member has received the last record of a copy by now. The copy could then replace longer WAL."""
-    argv = [
-        f"{member['bin_dir']}/pg_waldump", f"--path={member['data_dir']}/pg_wal", f"--timeline={int(segment[:8], 16)}",
-        f"--start={lsn_text(lsn_number(require_lsn) - 1)}", "--limit=1",
-    ]  # fmt: skip
-    return RECORD.search(run(argv, timeout=DUMP_SECONDS, user=member["os_user"], check=False).stdout) is not None
+    source = standby(member)
+    with owned_files.as_owner(source.directory / "segment", reading=True):
+        held = [one for one in _held(source) if one.name[:8] == segment[:8]]
+        start = lsn_number(require_lsn) - 1
+        return bool(held and RECORD.search(_dump(held, source.bin_dir, start, run, "--limit", "1").stdout))
 
 
 def deliver(member: t.Mapping[str, t.Any], pieces: t.Sequence[t.Mapping[str, t.Any]], *, check_mode: bool) -> list[str]:

@@ -96,7 +96,7 @@ def _demand_newest(before: Before) -> None:
             next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={"resilience_accept_loss": "the repository host does not answer"},
         )
-    if before.restore["timeline"] or not before.window:
+    if not before.window:
         return
     timeline = before.window["target"]["timeline"]
     asked = [one for one in before.held if not one.get("skipped")]
@@ -107,6 +107,9 @@ def _demand_newest(before: Before) -> None:
             next_variables={},
         )
     ahead = [one["item"] for one in asked if (one["timeline"] or 0, one["commits"] != 0) > (timeline, False)]
+    if before.restore["timeline"]:
+        # A person has chosen this timeline, and so given up all others.
+        ahead = [one["item"] for one in asked if one["item"] in ahead and one["timeline"] == timeline]
     if ahead:
         raise RefusedError(
             f"a restore would lose commits: the WAL of {' and '.join(ahead)} is newer than that of the repositories"

@@ -15,11 +15,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accoun
 from ansible_collections.fraiseql.resilience.plugins.module_utils.tables.names_sql import quoted
 
 #: The owner of a database can change the first two settings so that psql misreads where a text or a name ends, and runs
-#: a part of it as a command, such as ``\!``, which starts a shell. The query lets the next statement take any
-#: time. ``\;`` makes one transaction of both, so other clients of a pooled session keep their timeouts.
+#: a part of it as a command, such as ``\!``, which starts a shell. The others let the statement take any
+#: time. ``\;`` makes one transaction of them, so other clients of a pooled session keep their timeouts.
 READ_AS_WRITTEN = r"""SET client_encoding = 'UTF8'; SET standard_conforming_strings = on;
+SET LOCAL statement_timeout = 0 \;
 SELECT pg_catalog.set_config(name, '0', true) FROM pg_catalog.pg_settings
-  WHERE name OPERATOR(pg_catalog.~) '^(statement|transaction)_timeout$' \;
+  WHERE name OPERATOR(pg_catalog.=) 'transaction_timeout' \;
 """
 #: Code of the owner can undo SET ROLE and SET SESSION AUTHORIZATION, so the role that has logged in counts.
 GUARD = """IF EXISTS (SELECT FROM pg_stat_activity, pg_roles r WHERE pid = pg_backend_pid()

@@ -22,9 +22,11 @@ import json
 import math
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 import typing as t
 from pathlib import Path
@@ -168,15 +170,25 @@ class Promotion:
         return str(begin)
 
     def waldump(self, begin: str, timeline: int) -> str:
+        # pg_waldump reads the segment size from any file of its folder, and ends at once if that file is still empty.
+        folder = Path(tempfile.mkdtemp(dir=os.environ["RUNTIME_DIRECTORY"]))
+        for segment in Path(self.member["data_dir"]).glob(f"pg_wal/{timeline:08X}{'[0-9A-F]' * 16}"):
+            with contextlib.suppress(FileNotFoundError), segment.open("rb", buffering=0) as file:
+                if any(file.read(2)):
+                    (folder / segment.name).symlink_to(segment)
         argv = [
-            f"{self.member['bin_dir']}/pg_waldump", "--path", f"{self.member['data_dir']}/pg_wal",
-            "--timeline", str(timeline), "--start", begin,
-        ]  # fmt: skip
+            f"{self.member['bin_dir']}/pg_waldump",
+            f"--path={folder}",
+            f"--timeline={timeline}",
+            f"--start={begin}",
+        ]
         try:
             # pg_waldump ends with an error at the end of WAL. Its output until then is valid.
             return subprocess.run(argv, capture_output=True, text=True, timeout=WALDUMP_SECONDS, check=False).stdout
         except subprocess.TimeoutExpired:
             return ""  # The disk is busy, so look again: clients wait, and no other program promotes.
+        finally:
+            shutil.rmtree(folder)
 
     def create_slots(self) -> None:
         """Create the slots for the other members and pg_receivewal, before they connect."""

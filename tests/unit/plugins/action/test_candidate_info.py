@@ -32,14 +32,14 @@ A1, A2, B1 = member("pg-a1", "primary"), member("pg-a2", "standby"), member("pg-
 
 
 def decide(
-    monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, t.Any], **more: str
+    monkeypatch: pytest.MonkeyPatch, operation: str, *members: dict[str, t.Any], **more: t.Any
 ) -> dict[str, t.Any]:
     primaries = [one["name"] for one in members if one["standing"] == "primary"]
     cluster = {"members": list(members), "primary": primaries[0] if len(primaries) == 1 else None}
     cluster |= {"patroni": None, "receivers": [], "unconfirmed": None}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
     given["protection"] = "sync"
-    given |= {"serving": [], "accept_lacking": None, **more}
+    given |= {"serving": [], "held": [], "accept_lacking": None, **more}
     monkeypatch.setattr(ActionModule, "validate_argument_spec", lambda _self, _spec: (None, given))
     task = types.SimpleNamespace(async_val=0, check_mode=False)
     nothing: t.Any = None
@@ -91,3 +91,19 @@ def test_only_a_person_gives_up_a_silent_synchronous_standby(
     silent = [member(name, "unseen", written_lsn=None) for name in ("pg-a1", "pg-a2")]
     result = decide(monkeypatch, "failover", *silent, *others, lost="pg-a1", **more)
     assert (result.get("failed", False), "pg-a2 may hold acknowledged rows" in result["msg"]) == (refused, refused)
+
+
+def test_the_wal_of_a_restarted_standby_ends_where_its_disk_says(monkeypatch: pytest.MonkeyPatch) -> None:
+    members = member("pg-a1", "unseen", written_lsn=None), member("pg-a2", "standby", replays_own_wal=True), B1
+    held = [{"item": "pg-a2", "timeline": 3, "end_lsn": "0/9000000"}]
+    assert decide(monkeypatch, "failover", *members, held=held)["candidate_lsn"] == "0/9000000"
+    assert "pg-a2 may hold acknowledged rows" in decide(monkeypatch, "failover", *members)["msg"]
+
+
+@pytest.mark.parametrize(("timeline", "refused"), [(2, False), (3, True), (4, True), (None, True)])
+def test_a_stopped_member_of_an_earlier_timeline_has_confirmed_nothing(
+    monkeypatch: pytest.MonkeyPatch, timeline: int | None, refused: bool
+) -> None:
+    gone = [member(name, "refused", written_lsn=None, timeline=None) for name in ("pg-a1", "pg-a2")]
+    held = [{"item": "pg-a2", "timeline": timeline}]
+    assert decide(monkeypatch, "failover", *gone, B1, lost="pg-a1", held=held).get("failed", False) == refused

@@ -62,11 +62,8 @@ class Site:
         self.receiver: dict[str, str] | None = {"name": "repo-a-receiver", "directory": str(self.directory)}
         self.dumps: dict[str, tuple[str, str]] = {}
         self.asked: list[list[str]] = []
-        self.received = ""
 
     def run(self, argv: t.Sequence[str], **_more: t.Any) -> Completed:
-        if argv[0].endswith("psql"):
-            return Completed(tuple(argv), 0, f"{self.received}\n", "", 0.0)
         self.asked.append(sorted(path.name for path in Path(argv[2]).iterdir()))
         out, err = self.dumps.get(argv[-1], ("", "pg_waldump: error: could not find a valid record after " + argv[-1]))
         return Completed(tuple(argv), 1, out, err, 0.0)

@@ -20,7 +20,8 @@ from real_cluster import REASON, TOP, Cluster, become, become_user, children, cm
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts, topology_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import promotion
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged, promotion, received_wal
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(REASON is not None, reason=REASON or "")]
 
@@ -270,6 +271,23 @@ def test_a_failover_does_not_wait_for_a_delayed_replay(pair: Pair, monkeypatch: 
     pair.cluster.kill()
     promotion.promote(pair.member("standby"), lsn, 30, check_mode=False, run=run)
     assert pair.sql("standby", "TABLE late") == "1"
+
+
+def test_a_standby_knows_from_its_disk_which_wal_it_has(pair: Pair) -> None:
+    before, member = pair.cluster.sql("SELECT pg_current_wal_lsn()"), pair.member("standby")
+    pair.cluster.sql("INSERT INTO kept VALUES (2)")
+    eventually(lambda: pair.sql("standby", "SELECT 1 FROM kept WHERE i = 2"))
+    pair.cluster.control("standby", "stop")
+    # pg_waldump ends at once if it meets such a file first.
+    for number in range(200, 256):
+        with (pair.folder / f"standby/pg_wal/0000000100000000{number:08X}").open("wb") as file:
+            file.truncate(2**24)
+    assert diverged.commits(member, before, run=run) == 1
+    held = received_wal.on_disk(member, before, run=run)
+    assert (held["timeline"], held["commits"]) == (1, 1)
+    assert received_wal.on_disk(member, held["end_lsn"], run=run)["commits"] == 0
+    assert received_wal.has_record(member, "00000001", lsn_text(lsn_number(before) + 1), run=run)
+    assert not received_wal.has_record(member, "00000001", lsn_text(lsn_number(held["end_lsn"]) + 1), run=run)
 
 
 @pytest.mark.acceptance

@@ -242,6 +242,13 @@ def test_a_clock_that_was_set_back_gives_no_negative_time() -> None:
     assert "clock_set_back" in [one["code"] for one in said["forecast"]["warnings"]]
 
 
+def test_an_older_backup_that_is_adopted_says_nothing_about_the_clock() -> None:
+    said = report(
+        replace(whole(), catalogue=[months.backup(10, "incr"), {**months.backup(9, "incr"), "adopted": True}])
+    )
+    assert "clock_set_back" not in [one["code"] for one in said["forecast"]["warnings"]]
+
+
 @pytest.mark.parametrize("known", [MONTH, Known(), months.all_failed(3), whole(2)])
 def test_a_report_matches_its_schema(known: Known) -> None:
     for windows in (None, [], months.windows()):

@@ -51,6 +51,13 @@ def test_a_member_with_newer_commits_is_not_replaced(disk: dict[str, t.Any], sai
         rules.promise(changed(held=[{"item": "pg-a2", **disk}]))
 
 
+def test_a_chosen_timeline_gives_up_only_the_others() -> None:
+    chosen = NEWEST | {"timeline": 2}
+    assert rules.promise(changed(restore=chosen, held=[{"item": "pg-a2", "timeline": 3, "commits": 5}]))
+    with pytest.raises(RefusedError, match="the WAL of pg-a2 is newer"):
+        rules.promise(changed(restore=chosen, held=[{"item": "pg-a2", "timeline": 2, "commits": 5}]))
+
+
 @pytest.mark.parametrize(("timeline", "commits"), [(2, 0), (1, 500), (None, 0)])
 def test_without_a_primary_the_plan_says_what_may_be_lost(timeline: int | None, commits: int) -> None:
     notes = rules.promise(changed(held=[{"item": "pg-a2", "timeline": timeline, "commits": commits}]))["notes"]
