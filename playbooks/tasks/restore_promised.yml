@@ -30,6 +30,7 @@
       fraiseql.resilience.received_wal:
         state: delivered
       delegate_to: "{{ restore.member }}"
+      check_mode: true
       register: copied_before
       when: not member_is_new
 
@@ -40,6 +41,7 @@
         require_lsn: "{{ copied_before.require_lsn | default(omit, true) }}"
       delegate_to: "{{ item }}"
       loop: "{{ restore.members | map('extract', hostvars) | rejectattr('new_host') | map(attribute='inventory_hostname') }}"
+      check_mode: true
       register: held
       failed_when: false
 

@@ -178,7 +178,8 @@ def begun(segment: Path, segment_bytes: int) -> bool:
 
     A segment that PostgreSQL prepared for later use is empty, or still holds older WAL.
     """
-    with segment.open("rb") as file:
+    page = b""
+    with contextlib.suppress(FileNotFoundError), segment.open("rb") as file:
         page = file.read(PAGE_ADDRESS_OFFSET + 8)
     if len(page) < PAGE_ADDRESS_OFFSET + 8:
         return False

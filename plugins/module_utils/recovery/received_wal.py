@@ -196,7 +196,10 @@ def segments(directory: Path) -> list[Segment]:
     found = []
     for path in directory.iterdir() if directory.exists() else ():
         name = SEGMENT.fullmatch(path.name)
-        size = path.stat().st_size if name else 0
+        try:
+            size = path.stat().st_size if name else 0
+        except FileNotFoundError:
+            continue  # A running server recycles its segments.
         if name and size:
             number = (int(name[2], 16) << 32) // size + int(name[3], 16)
             found.append(Segment(path, int(name[1], 16), number, size))
@@ -232,7 +235,9 @@ def _dump(held: t.Sequence[Segment], bin_dir: str, start: int, run: Runner, *opt
     """pg_waldump ends with an error at the end of WAL. Its output until then is valid."""
     with diverged.linked(one.path for one in held) as folder:
         argv = [f"{bin_dir}/pg_waldump", "--path", folder, "--timeline", str(held[0].timeline), *options]
-        return run([*argv, "--start", lsn_text(start)], timeout=DUMP_SECONDS, check=False)
+        # Without an end, it waits five seconds for the next segment.
+        span = ["--end", lsn_text(held[-1].begin + held[-1].size), "--start", lsn_text(start)]
+        return run([*argv, *span], timeout=DUMP_SECONDS, check=False)
 
 
 def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:

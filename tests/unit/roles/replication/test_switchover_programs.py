@@ -287,7 +287,8 @@ def test_a_standby_knows_from_its_disk_which_wal_it_has(pair: Pair) -> None:
     assert (held["timeline"], held["commits"]) == (1, 1)
     assert received_wal.on_disk(member, held["end_lsn"], run=run)["commits"] == 0
     assert received_wal.has_record(member, "00000001", lsn_text(lsn_number(before) + 1), run=run)
-    assert not received_wal.has_record(member, "00000001", lsn_text(lsn_number(held["end_lsn"]) + 1), run=run)
+    for beyond in (1, 2**24):
+        assert not received_wal.has_record(member, "00000001", lsn_text(lsn_number(held["end_lsn"]) + beyond), run=run)
 
 
 @pytest.mark.acceptance
