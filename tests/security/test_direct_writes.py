@@ -52,7 +52,6 @@ EXCEPTIONS = {
     "plugins/module_utils/incident/response/phones.py": SERVICE,
     "plugins/module_utils/incident/response/response.py": SERVICE,
     "plugins/module_utils/recovery/diverged.py": RUN,
-    "plugins/module_utils/recovery/received_wal.py": OWN_FOLDER,
     "plugins/module_utils/recovery/receiver_fork.py": SERVICE,
     "plugins/module_utils/recovery/reused_data.py": OWNER,
     "plugins/module_utils/backup/scratch.py": OWNER,

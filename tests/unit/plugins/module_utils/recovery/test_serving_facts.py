@@ -26,6 +26,8 @@ UPDATE pg_collation SET collcollate = collname || '_XX' WHERE collname IN ('used
 UPDATE pg_collation SET collversion = '1.0' WHERE collname = 'aged';
 CREATE ROLE clerk; ALTER ROLE clerk SET session_preload_libraries = auto_explain, spy;
 CREATE UNLOGGED TABLE "Carts" AS SELECT 1; CREATE UNLOGGED TABLE bare (i int);
+ALTER ROLE clerk IN DATABASE shop SET synchronous_commit = local;
+CREATE SUBSCRIPTION prices CONNECTION 'dbname=none' PUBLICATION prices WITH (connect = false);
 """
 
 
@@ -54,6 +56,8 @@ def test_a_member_names_what_wal_does_not_carry() -> None:
             "unread": ["closed"],
             "invalid": [],
             "prepared": [],
+            "unwaited": ["role clerk in database shop"],
+            "subscriptions": ["prices in database shop"],
         }
         assert serving_facts.silent_repositories(member, cluster.conf, run=run) == []
         (cluster.folder / "repo2").chmod(0)
