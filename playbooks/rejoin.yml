@@ -39,10 +39,13 @@
     - name: Check that the rejoin gives up no newer history
       ansible.builtin.include_tasks: tasks/history_checked.yml
 
-    # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing.
-    - name: Find new hosts whose setup is incomplete
+    # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing. The old primary of a
+    # killed switchover streams, too, but its slots retain WAL.
+    - name: Find standbys that an earlier run did not finish
       fraiseql.resilience.shell_info:
-        cmd: if [ -e /var/lib/fraiseql-resilience/incomplete ]; then echo incomplete; fi
+        cmd: >-
+          if [ -e /var/lib/fraiseql-resilience/incomplete ] || grep -qs '"state": "stopped"' /var/lib/fraiseql-resilience/demotion.json;
+          then echo incomplete; fi
       delegate_to: "{{ item.name }}"
       loop: "{{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers') }}"
       loop_control:

@@ -46,13 +46,13 @@
       when: cluster.primary is none
 
     # A killed run may have stopped the old primary after the switchover. This run finishes that switchover, and starts no other one.
-    - name: Start the old primary if an earlier switchover left it stopped
+    - name: Make the old primary of an unfinished switchover a standby
       fraiseql.resilience.demotion:
         state: resumed
       delegate_to: "{{ item }}"
       loop: >-
-        {{ cluster.members | selectattr('standing', 'in', ['unseen', 'refused']) | selectattr('ssh_answers') | map(attribute='name')
-           if cluster.primary | default(none) is not none else [] }}
+        {{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers') | map(attribute='name')
+           if cluster.primary | default(none) is not none and cluster.engine == 'manual' else [] }}
       register: earlier
       when: not ansible_check_mode
 

@@ -3,6 +3,7 @@ bugfixes:
   - >-
     "Nothing was changed." stands at the end of a failed run, and only if no task changed anything on any host. Errors of single tasks no
     longer say it.
+  - switchover - the old primary starts as a standby without the playbook. Commits that wait for it go on even if the run is killed.
   - site - names all missing or misplaced hosts of the inventory together, before its first change.
 security_fixes:
   - >-

@@ -11,7 +11,7 @@ module: demotion
 short_description: Stop a primary once the gateway holds its clients, and start it as a standby
 description:
   - Runs on a member. V(armed) stops the primary when the gateway sends O(token), and not otherwise. The stopped member
-    can only start as a standby.
+    starts again by itself, as a standby.
   - The primary does not stop if O(candidate) does not replay its WAL in time. If the shutdown stalls, the member starts
     again as the primary. WAL senders that delay the shutdown are ended.
   - V(standby) starts a cleanly stopped member as a standby of the current primary.
@@ -31,7 +31,7 @@ options:
       - V(awaited) waits until the armed primary has stopped.
       - V(disarmed) disarms the primary, if it is armed.
       - V(standby) makes sure that the member runs as a standby, and that its replication slots retain no WAL.
-      - V(resumed) does the same, but only for a member that an earlier switchover stopped and did not start again.
+      - V(resumed) does the same, but only for a member that an unfinished switchover has stopped.
     type: str
     required: true
     choices: [armed, awaited, disarmed, standby, resumed]
@@ -76,6 +76,7 @@ events:
 """
 
 import typing as t
+from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -99,6 +100,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if check_mode:
         return {"changed": state == "armed", "events": []}
     if state == "armed":
+        # As a standby, this member would stop at an old target, and promote itself.
+        demotion.forget_target(Path(member["data_dir"]))
         more, user = [f"--candidate={given['candidate']}"], member["os_user"]
         said = armed.arm(
             armed.DEMOTION, given["token"], given["deadline"], user, more, way_back=member["unit"], run=run

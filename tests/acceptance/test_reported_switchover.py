@@ -264,8 +264,9 @@ def test_an_obstacle_leaves_a_primary(
                 with run.stopped():
                     fault.enter_context(obstacle.fault(pair))
             run.until(*RELEASED)
-            # Clients must commit while the obstacle is still there.
-            witness.await_acks(20, since=time.monotonic())
+            # Clients must commit while the obstacle is still there, and without the playbook.
+            with run.stopped():
+                witness.await_acks(20, since=time.monotonic())
         run.until()
         witness.await_acks(20, since=time.monotonic())
         acked = {str(one.number) for one in witness.acked()}
@@ -276,6 +277,23 @@ def test_an_obstacle_leaves_a_primary(
         assert acked <= {row[0] for row in lab.sql(lab.primary, "TABLE resilience.witness", "resilience")}
         assert witness.failed() == 0
         assert witness.longest_gap() <= OUTAGE_SECONDS
+    healthy(lab, tmp_path)
+
+
+@pytest.mark.parametrize("playbook", ["switchover", "rejoin"])
+def test_the_next_run_finishes_a_killed_switchover(pair: Pair, bench: Bench, playbook: str, tmp_path: Path) -> None:
+    """Only the old primary can confirm the commits of the new one."""
+    lab = pair.lab
+    with receiver_is_off(pair), Witness(lab, bench.gateway(), interval=0.05, patience=35) as witness:
+        run = Run(lab, tmp_path)
+        assert run.until("switchover_ended"), run.said
+        run.process.kill()
+        run.process.wait()
+        witness.await_acks(20, since=time.monotonic())
+    played = lab.play(playbook, tmp_path, seconds=600)
+    assert played.rc == 0, played.said[-4000:]
+    assert lab.primary == pair.new
+    assert lab.value(pair.old, "SELECT count(restart_lsn) FROM pg_replication_slots") == "0"
     healthy(lab, tmp_path)
 
 

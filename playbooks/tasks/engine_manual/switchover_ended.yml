@@ -7,8 +7,7 @@
   delegate_to: "{{ plan.candidate }}"
   register: promoted
 
-# Commits wait for this member if no other one confirms them.
-- name: engine_manual | switchover_ended | Start the old primary as a standby
+- name: engine_manual | switchover_ended | Wait until the old primary is a standby, and drop its slots
   fraiseql.resilience.demotion:
     state: standby
   delegate_to: "{{ plan.old_primary }}"

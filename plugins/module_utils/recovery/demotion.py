@@ -40,6 +40,10 @@ def start_as_standby(member: t.Mapping[str, t.Any], timeout: float, *, check_mod
     :raises UnknownError: the server does not report its role, or did not become a standby in time.
     """
     server = LocalServer.of(member, run)
+    handed_over = Path(member["data_dir"], "standby.signal").exists() and bool(armed.state(armed.DEMOTION))
+    if handed_over and not check_mode:
+        # This waits for the end of a switchover's unit, which starts the server itself.
+        armed.disarm(armed.DEMOTION, run=run)
     role = _settled(server, member["unit"], timeout)
     if role is False:
         raise RefusedError(
@@ -54,27 +58,25 @@ def start_as_standby(member: t.Mapping[str, t.Any], timeout: float, *, check_mod
             next_playbook="rejoin",
         )
     if check_mode:
-        return role is None or server.value(COUNT_SLOTS) != "0"
+        return role is None or handed_over or server.value(COUNT_SLOTS) != "0"
     if role is None:
         _start(server, member, timeout)
+    elif handed_over:
+        prepare(member)
+        server.value("SELECT pg_reload_conf()")
     slots = int(server.value(DROP_SLOTS)) + int(server.value(create_slots(member)))
-    return role is None or slots > 0
+    return role is None or handed_over or slots > 0
 
 
 def resume(
     member: t.Mapping[str, t.Any], said: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, run: Runner
 ) -> bool:
-    """Start the member as a standby if an interrupted switchover left it stopped. Returns whether it did.
+    """Make the member a standby if an interrupted switchover has stopped it. Returns whether that was the case.
 
     :param said: the last report of the program that stops a primary.
     """
     stopped = said.get("state") == "stopped" and (Path(member["data_dir"]) / "standby.signal").exists()
-    if (
-        not stopped
-        or run(["systemctl", "is-active", member["unit"]], timeout=10, check=False).stdout.strip() not in DOWN
-    ):
-        return False
-    return start_as_standby(member, timeout, check_mode=check_mode, run=run)
+    return stopped and start_as_standby(member, timeout, check_mode=check_mode, run=run)
 
 
 def in_recovery(server: LocalServer) -> bool | None:
@@ -118,7 +120,7 @@ def forget_target(data_dir: Path) -> bool:
 
 
 def prepare(member: t.Mapping[str, t.Any]) -> None:
-    """Let a stopped member start as nothing but a standby."""
+    """Let a member that is not a running primary start as nothing but a standby."""
     forget_target(Path(member["data_dir"]))
     # An earlier operation left these files to be continued. That ends here.
     owned_files.remove(UNPROTECTED)

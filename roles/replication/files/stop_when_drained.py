@@ -10,6 +10,7 @@
 
 The candidate promotes itself only after this program's word ``go``. Before that word, this member can start again as
 the primary. After it, this member can only start as a standby. So no clock and no lost message makes two primaries.
+systemd starts it in both cases, not the playbook: the commits of the new primary may wait for this standby.
 """
 
 from __future__ import annotations
@@ -76,15 +77,13 @@ class Handover:
         if not within(primary.patience, lambda: self.heard == WAITS):
             raise Obstacle(f"resilience-promotion does not run on {primary.candidate}")
         end_sessions(primary)
-        way_back = Path(os.environ["RUNTIME_DIRECTORY"]) / WAY_BACK
-        way_back.touch()
+        Path(os.environ["RUNTIME_DIRECTORY"], WAY_BACK).touch()
         os.kill(primary.pid, signal.SIGINT)
         stalled = self._await_ready(primary)
         if stalled:
             end_now(primary)
             return "returned", stalled
         leave_signal(primary.data)
-        way_back.unlink()
         self.word = GO
         # Only the archiver and other standbys still delay the end. Commits of the new primary may wait for this member.
         if not within(primary.patience, lambda: primary.end_senders() or primary.has_ended()):

@@ -184,7 +184,7 @@ def test_a_host_without_an_answer_may_still_be_armed(tmp_path: Path) -> None:
 # Hosts that accept connections, but no login --------------------------------------------------------------------------
 
 ASKED = {
-    "rejoin": ("rejoin", "Find new hosts whose setup is incomplete", "unfinished"),
+    "rejoin": ("rejoin", "Find standbys that an earlier run did not finish", "unfinished"),
     "restore": ("tasks/restore_chosen", "restore_chosen | Read which member an earlier run restored", "earlier"),
 }
 

@@ -123,7 +123,7 @@ class Pair:
     def moves(self) -> None:
         self.notify()
         assert (self.ended("data"), self.ended("standby")) == ("stopped", "promoted")
-        assert (self.folder / "data/standby.signal").exists() and not (self.folder / "state/way-back").exists()
+        assert (self.folder / "data/standby.signal").exists() and (self.folder / "state/way-back").exists()
         assert not (self.folder / "data/postmaster.pid").exists()
         assert self.sql("standby", "SELECT pg_is_in_recovery(), count(*) FROM kept") == "f|1"
 

@@ -201,6 +201,16 @@ def test_a_primary_that_stopped_for_another_reason_does_not_become_a_standby(mem
     assert not signal(member)
 
 
+def test_a_standby_that_its_host_has_started_loses_what_it_had_as_primary(member: dict[str, t.Any]) -> None:
+    (Path(member["data_dir"]) / "standby.signal").touch()
+    demotion.UNPROTECTED.touch()
+    Path(armed.DEMOTION.state_file).write_text('{"state": "stopped"}')
+    host = Host("t", "active", stale=2)
+    assert resume(member, host, armed.state(armed.DEMOTION)) is True
+    assert (host.stale, demotion.UNPROTECTED.exists(), "start" in host.ran) == (0, False, False)
+    assert resume(member, host, armed.state(armed.DEMOTION)) is False
+
+
 def test_the_state_of_earlier_operations_is_removed_after_the_start(member: dict[str, t.Any]) -> None:
     left = [demotion.UNPROTECTED, Path(armed.DEMOTION.state_file)]
     for path in left:
