@@ -49,12 +49,17 @@
     - name: Make the old primary of an unfinished switchover a standby
       fraiseql.resilience.demotion:
         state: resumed
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ item.name }}"
       loop: >-
-        {{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers') | map(attribute='name')
+        {{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers')
            if cluster.primary | default(none) is not none and cluster.engine == 'manual' else [] }}
+      loop_control:
+        label: "{{ item.name }}"
+      ignore_unreachable: true
       register: earlier
-      when: not ansible_check_mode
+      failed_when: earlier is failed and item.standing != 'standby'
+      # A drill, another operation, or another candidate needs a switchover of its own.
+      when: not ansible_check_mode and not nested and resilience_candidate | default(cluster.primary, true) == cluster.primary
 
     - name: Skip the switchover if the primary is in its home region
       ansible.builtin.meta: end_play

@@ -18,7 +18,7 @@
       vars:
         outage_expected: false
         failures_allowed: false
-        required_phases: [t9, t10]
+        required_phases: [t0, t9, t10]
         not_tested: >-
           {{ ['Transactions longer than the gateway waits for before it lets the primary stop', 'Applications that bypass the gateway']
              + plan.not_tested | default([]) }}

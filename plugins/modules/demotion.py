@@ -31,7 +31,8 @@ options:
       - V(awaited) waits until the armed primary has stopped.
       - V(disarmed) disarms the primary, if it is armed.
       - V(standby) makes sure that the member runs as a standby, and that its replication slots retain no WAL.
-      - V(resumed) does the same, but only for a member that an unfinished switchover has stopped.
+      - V(resumed) does the same, but only for a member that an unfinished switchover stopped in the last 15
+        minutes.
     type: str
     required: true
     choices: [armed, awaited, disarmed, standby, resumed]

@@ -303,9 +303,10 @@ steps:
           /usr/local/lib/fraiseql-resilience/hold_clients.py --old-primary=$CANDIDATE --token=by-hand
       - host: $CANDIDATE
         run: |
-          # This waits until the unit has started PostgreSQL as a standby.
+          # This waits for the end of the switchover.
           sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo rm /var/lib/fraiseql-resilience/demotion.json
+          sudo rm --force /var/lib/fraiseql-resilience/demotion.json
+          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
           # Slots of its time as primary would keep WAL for ever.
           sudo -u postgres psql --command "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)
           FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"

@@ -153,7 +153,7 @@ steps:
       alone has are kept. If no other standby can confirm commits, the run stops and says what is possible. With several gateways only
       clients of the first one wait; the run asks for the reason why transactions of the others may fail (resilience_accept_unheld). By
       hand, the first two blocks prepare both members for five minutes. The third one holds the clients and moves the primary. The old
-      primary starts again only after the archive has the newer timeline. If a block fails, stop. If the old primary still accepts writes,
+      primary may not start before the archive has the newer timeline. If a block fails, stop. If the old primary still accepts writes,
       run sudo systemctl stop resilience-promotion on the standby. Otherwise, the standby promotes itself if the old primary stops or
       restarts within ten minutes.
     phase: aftercare
@@ -186,9 +186,10 @@ steps:
       - {host: $CANDIDATE, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
       - host: $PRIMARY
         run: |
-          # This waits until the unit has started PostgreSQL as a standby.
+          # This waits for the end of the switchover.
           sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo rm /var/lib/fraiseql-resilience/demotion.json
+          sudo rm --force /var/lib/fraiseql-resilience/demotion.json
+          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
           # Slots of its time as primary would keep WAL for ever.
           sudo -u postgres psql --command "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)
           FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"

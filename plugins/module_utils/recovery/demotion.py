@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import typing as t
+from datetime import datetime, timezone
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
@@ -23,6 +24,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.promotion import UNPROTECTED, create_slots
 
 POLL_SECONDS = 0.2
+#: A later run asks for a switchover of its own. Only the playbook rejoin then drops the old primary's slots.
+RESUME_SECONDS = 900
 #: Slots from the member's time as primary. No standby streams from them now, so they would retain WAL forever.
 STALE_SLOTS = "FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"
 COUNT_SLOTS = f"SELECT count(*) {STALE_SLOTS}"
@@ -71,12 +74,15 @@ def start_as_standby(member: t.Mapping[str, t.Any], timeout: float, *, check_mod
 def resume(
     member: t.Mapping[str, t.Any], said: t.Mapping[str, t.Any], timeout: float, *, check_mode: bool, run: Runner
 ) -> bool:
-    """Make the member a standby if an interrupted switchover has stopped it. Returns whether that was the case.
+    """Make the member a standby if an interrupted switchover has just stopped it. Returns whether that was the case.
 
     :param said: the last report of the program that stops a primary.
     """
-    stopped = said.get("state") == "stopped" and (Path(member["data_dir"]) / "standby.signal").exists()
-    return stopped and start_as_standby(member, timeout, check_mode=check_mode, run=run)
+    if said.get("state") != "stopped" or not (Path(member["data_dir"]) / "standby.signal").exists():
+        return False
+    stopped = datetime.fromisoformat(said["events"][-1]["utc"].replace("Z", "+00:00"))
+    recent = (datetime.now(timezone.utc) - stopped).total_seconds() < RESUME_SECONDS
+    return recent and start_as_standby(member, timeout, check_mode=check_mode, run=run)
 
 
 def in_recovery(server: LocalServer) -> bool | None:

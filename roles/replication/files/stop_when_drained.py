@@ -46,6 +46,7 @@ SELECT array(SELECT pid FROM pg_stat_activity
               WHERE CASE WHEN backend_type = 'client backend' AND NOT starts_with(application_name, 'resilience-')
                          THEN pg_terminate_backend(pid) END)
 """
+EXCHANGE = f"SELECT set_config('application_name', %(name)s, false), ({HEARD}), NOT pg_is_in_recovery()"
 LEFT = "SELECT min(pid) FROM pg_stat_activity WHERE pid = ANY (%s::int[])"
 
 
@@ -55,7 +56,14 @@ def main() -> int:
     code = gateway_word.run(given, handover)
     if handover.word != WAITS:
         within(LAST_WORD_SECONDS, lambda: handover.heard in (OVER, ""))
+        # Otherwise this member stays down, so that a failover knows which primary it replaces.
+        if handover.promoted:
+            way_back().touch()
     return code
+
+
+def way_back() -> Path:
+    return Path(os.environ["RUNTIME_DIRECTORY"], WAY_BACK)
 
 
 class Handover:
@@ -66,6 +74,7 @@ class Handover:
         self.word = WAITS
         #: The last word of the candidate's program: empty if it does not run, None if the candidate does not answer.
         self.heard: str | None = None
+        self.promoted = False
         self.problem = "no answer"
 
     def prepare(self, primary: Primary) -> None:
@@ -77,13 +86,14 @@ class Handover:
         if not within(primary.patience, lambda: self.heard == WAITS):
             raise Obstacle(f"resilience-promotion does not run on {primary.candidate}")
         end_sessions(primary)
-        Path(os.environ["RUNTIME_DIRECTORY"], WAY_BACK).touch()
+        way_back().touch()
         os.kill(primary.pid, signal.SIGINT)
         stalled = self._await_ready(primary)
         if stalled:
             end_now(primary)
             return "returned", stalled
         leave_signal(primary.data)
+        way_back().unlink()
         self.word = GO
         # Only the archiver and other standbys still delay the end. Commits of the new primary may wait for this member.
         if not within(primary.patience, lambda: primary.end_senders() or primary.has_ended()):
@@ -121,8 +131,9 @@ class Handover:
         words = {"prefix": prefix("promotion", self.token)}
         while True:
             words["name"] = prefix("demotion", self.token) + self.word
-            cursor.execute(f"SELECT set_config('application_name', %(name)s, false), ({HEARD})", words)
-            self.heard = cursor.fetchone()[1]
+            cursor.execute(EXCHANGE, words)
+            _name, heard, self.promoted = cursor.fetchone()
+            self.heard = heard
             time.sleep(POLL_SECONDS)
 
 

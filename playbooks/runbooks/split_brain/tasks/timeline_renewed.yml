@@ -88,7 +88,7 @@
     - name: timeline_renewed | Pause clients at the gateway while the primary moves
       ansible.builtin.include_tasks: ../../../tasks/switchover_held.yml
 
-    # Do this before the old primary starts. Then it finds the new timeline at once.
+    # If the old primary met the other timeline at its first start, it finds the new one at its second.
     - name: timeline_renewed | Wait until every repository has the new timeline
       fraiseql.resilience.pgbackrest_stanza:
         stanza: "{{ resilience_stanza | default(resilience_cluster) }}"

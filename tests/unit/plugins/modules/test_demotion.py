@@ -21,7 +21,7 @@ UNIT = armed.DEMOTION
 @pytest.fixture
 def given(tmp_path: Path) -> dict[str, t.Any]:
     descriptor = tmp_path / "member.json"
-    descriptor.write_text(json.dumps({"name": "pg-a1", "os_user": "postgres", "unit": "pg.service"}))
+    descriptor.write_text(json.dumps({"data_dir": str(tmp_path), "os_user": "postgres", "unit": "pg.service"}))
     return {"token": "T", "deadline": 60.0, "timeout": 5.0, "candidate": "pg-a2", "descriptor": str(descriptor)}
 
 
@@ -33,8 +33,11 @@ def test_preparing_a_stop_is_a_change_with_its_events(given: dict[str, t.Any], m
         return {"events": [{"name": "armed"}]}
 
     monkeypatch.setattr(armed, "arm", arm)
+    settings = Path(given["descriptor"]).with_name("postgresql.auto.conf")
+    settings.write_text("recovery_target_lsn = '0/1'\n")
     assert demotion.act({**given, "state": "armed"}, False) == {"changed": True, "events": [{"name": "armed"}]}
     assert asked == [(UNIT, "T", 60.0, "postgres", ["--candidate=pg-a2"], "pg.service")]
+    assert settings.read_text() == ""
 
 
 def test_waiting_changes_nothing_and_returns_the_result(

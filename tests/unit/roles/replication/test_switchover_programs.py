@@ -187,6 +187,16 @@ def test_a_primary_that_crashes_is_not_replaced(pair: Pair) -> None:
     assert not (pair.folder / "state/way-back").exists()
 
 
+def test_the_old_primary_stays_down_if_the_candidate_does_not_promote(pair: Pair) -> None:
+    """If all members were standbys, a failover could not tell which member it replaces."""
+    program = pair.folder / PROGRAMS["standby"]
+    program.write_text(program.read_text().replace("return self.promote(timeline)", "return 1"))
+    pair.arm_both()
+    pair.notify()
+    assert pair.ended("data") == "stopped"
+    assert (pair.folder / "data/standby.signal").exists() and not (pair.folder / "state/way-back").exists()
+
+
 def test_a_standby_ends_when_the_primary_is_disarmed(pair: Pair) -> None:
     pair.arm_both()
     pair.programs["data"].terminate()

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import typing as t
 from dataclasses import replace
 from pathlib import Path
@@ -167,7 +168,8 @@ def test_a_member_without_own_settings_has_no_recovery_target(tmp_path: Path) ->
     assert demotion.forget_target(tmp_path) is False
 
 
-STOPPED = {"state": "stopped", "token": "T"}
+STOPPED = {"state": "stopped", "token": "T", "events": [{"utc": "2999-01-01T00:00:00Z"}]}
+LONG_AGO = {**STOPPED, "events": [{"utc": "2020-01-01T00:00:00Z"}]}
 
 
 def resume(member: dict[str, t.Any], host: Host, said: dict[str, t.Any]) -> bool:
@@ -183,7 +185,7 @@ def test_a_member_that_a_switchover_stopped_becomes_a_standby(member: dict[str, 
     assert resume(member, host, STOPPED) is False
 
 
-@pytest.mark.parametrize("said", [{}, {"state": "expired"}, {"state": "disarmed"}])
+@pytest.mark.parametrize("said", [{}, {"state": "expired"}, {"state": "disarmed"}, LONG_AGO])
 def test_a_member_that_an_operator_stopped_stays_down(member: dict[str, t.Any], said: dict[str, t.Any]) -> None:
     (Path(member["data_dir"]) / "standby.signal").touch()
     host = Host(None, "inactive")
@@ -204,7 +206,7 @@ def test_a_primary_that_stopped_for_another_reason_does_not_become_a_standby(mem
 def test_a_standby_that_its_host_has_started_loses_what_it_had_as_primary(member: dict[str, t.Any]) -> None:
     (Path(member["data_dir"]) / "standby.signal").touch()
     demotion.UNPROTECTED.touch()
-    Path(armed.DEMOTION.state_file).write_text('{"state": "stopped"}')
+    Path(armed.DEMOTION.state_file).write_text(json.dumps(STOPPED))
     host = Host("t", "active", stale=2)
     assert resume(member, host, armed.state(armed.DEMOTION)) is True
     assert (host.stale, demotion.UNPROTECTED.exists(), "start" in host.ran) == (0, False, False)
