@@ -80,7 +80,7 @@ def resume(
     """
     if said.get("state") != "stopped" or not (Path(member["data_dir"]) / "standby.signal").exists():
         return False
-    stopped = datetime.fromisoformat(said["events"][-1]["utc"].replace("Z", "+00:00"))
+    stopped = datetime.fromisoformat(said["events"][-1]["utc"])
     recent = (datetime.now(timezone.utc) - stopped).total_seconds() < RESUME_SECONDS
     return recent and start_as_standby(member, timeout, check_mode=check_mode, run=run)
 
