@@ -71,10 +71,14 @@ class SavedLab:
         if self._directory.exists() or not usable:
             self.remove_lab()
         if not usable:
-            play("lab_up", "localhost,", self.variables)
-            play("site", str(self._directory / "inventory.yml"), self.variables)
+            self.build()
             self.save()
             self.remove_lab()
+
+    def build(self) -> None:
+        """Create the lab that is saved."""
+        play("lab_up", "localhost,", self.variables)
+        play("site", str(self._directory / "inventory.yml"), self.variables)
 
     def usable(self) -> bool:
         """Whether the copy is complete, recent, and of this version."""

@@ -1,0 +1,99 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The clients of a cluster in use: tellers, whose record the judge reads, and clients that only get in the way."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import threading
+import time
+from pathlib import Path
+
+from judge import Transfer
+from machines import Machines
+
+TELLER = Path(__file__).with_name("teller.py")
+BANK = "dbname=bank user=bank password=bank"
+GATEWAY = "host=observer port=6432 sslmode=require"
+SHOP = f"psql -Xq '{GATEWAY} dbname=shop user=shop password=shop'"
+#: By client: the role of its host, and what it repeats.
+NUISANCES = {
+    "migration": (
+        "observer",
+        (
+            f"{SHOP} -c 'ALTER TABLE visit ADD IF NOT EXISTS n int' -c 'REINDEX TABLE CONCURRENTLY item'"
+            " -c 'ALTER TABLE visit DROP n'"
+        ),
+    ),
+    "bulk_load": ("observer", f"seq 100000 | {SHOP} -c 'TRUNCATE import' -c 'COPY import (n) FROM STDIN'"),
+    "report": ("near", "psql -Xq shop -c 'SELECT count(*), pg_sleep(45) FROM turnover, import, visit'"),
+    "consumer": (
+        "primary",
+        (
+            "psql -Xq bank -c \"SELECT pg_create_logical_replication_slot('behind', 'test_decoding')\";"
+            " pg_recvlogical --dbname=bank --slot=behind --start --file=- --no-loop | sleep 60"
+        ),
+    ),
+    "open_transaction": ("observer", f"{SHOP} -c BEGIN -c 'INSERT INTO visit DEFAULT VALUES' -c '\\! sleep 40'"),
+}
+RESTART_SECONDS = 3
+
+
+class Tellers:
+    """One teller uses the gateway. One more runs on each member, so that a second primary always has a client."""
+
+    def __init__(self, machines: Machines) -> None:
+        self._machines = machines
+        self._transfers: dict[str, Transfer] = {}
+        self._ended = threading.Event()
+
+    def __enter__(self) -> Tellers:
+        direct = dict.fromkeys(self._machines.lab.members, f"{BANK} target_session_attrs=primary")
+        for host, dsn in {**direct, "observer": f"{BANK} {GATEWAY}"}.items():
+            threading.Thread(target=self._keep_running, args=(host, dsn), daemon=True).start()
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self._ended.set()
+
+    def transfers(self) -> list[Transfer]:
+        return list(self._transfers.copy().values())
+
+    def served(self, since: float) -> bool:
+        """Whether a transfer through the gateway has begun since then, and was acknowledged."""
+        return any(one.acked and one.begun > since and one.id.startswith("observer") for one in self.transfers())
+
+    def _keep_running(self, host: str, dsn: str) -> None:
+        while not self._ended.is_set():
+            argv = self._machines.inside(host, f"python3 - {host}-{time.time():.0f} '{dsn}'", user="nobody")
+            with (
+                TELLER.open("rb") as program,
+                subprocess.Popen(argv, stdin=program, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as process,
+            ):
+                for line in process.stdout or ():
+                    self._note(line)
+                    if self._ended.is_set():
+                        process.terminate()
+            self._ended.wait(RESTART_SECONDS)
+
+    def _note(self, line: bytes) -> None:
+        # A host may lose power in the middle of a line.
+        if line.endswith(b"}\n") and (said := json.loads(line)):
+            earlier = self._transfers.get(said["id"])
+            self._transfers[said["id"]] = earlier._replace(**said) if earlier else Transfer(**said)
+
+
+def start_nuisance(machines: Machines, host: str, name: str) -> None:
+    """It ends with its host, or with :func:`end_nuisances`."""
+    unit = f"systemd-run --quiet --collect --unit=nuisance-{name} --uid=postgres --expand-environment=no"
+    argv = machines.inside(host, f'{unit} bash -c "$(cat)"', user="root")
+    script = f"while sleep 5; do {NUISANCES[name][1]}; done"
+    subprocess.run(argv, input=script, text=True, capture_output=True, check=False, timeout=60)
+
+
+def end_nuisances(machines: Machines) -> None:
+    for host in (*machines.lab.members, "observer"):
+        argv = machines.inside(host, "systemctl stop 'nuisance-*'", user="root")
+        subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, check=False, timeout=120)

@@ -1,0 +1,108 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Draw the steps of a round from a seed. Pure.
+
+A step is written as ``+5 off primary``: five seconds after the previous step has begun, switch the primary's host off.
+Targets are roles at the beginning of the round. Each step is possible in every state, so any part of a round is a
+round.
+"""
+
+from __future__ import annotations
+
+import random
+import typing as t
+
+MEMBERS = ("primary", "near", "far")
+HOSTS = (*MEMBERS, "repository", "store", "observer")
+#: Clients that stay until the faults end.
+CLIENTS = ("migration", "bulk_load", "report", "consumer", "open_transaction")
+#: With their weights.
+OPERATIONS = {
+    "switchover": 6, "restore": 3, "failback": 2, "restore_table": 2, "rejoin": 2, "backup": 2, "failover": 1,
+    "configure": 1, "verify": 1,
+}  # fmt: skip
+#: How a fault ends.
+ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal"}
+PAUSES = (0, 0, 1, 3, 6, 10, 15, 25)
+
+
+class Step(t.NamedTuple):
+    after: int
+    verb: str
+    targets: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return " ".join([*([f"+{self.after}"] if self.after else []), self.verb, *self.targets])
+
+
+def written(steps: t.Iterable[Step]) -> str:
+    return "; ".join(map(str, steps))
+
+
+def parsed(text: str) -> list[Step]:
+    """The inverse of :func:`written`."""
+    steps = []
+    for words in filter(None, map(str.split, text.split(";"))):
+        after = int(words.pop(0)) if words[0].startswith("+") else 0
+        steps.append(Step(after, words[0], tuple(words[1:])))
+    return steps
+
+
+def drawn(seed: int, number: int) -> list[Step]:
+    """A round: clients, then two or three episodes. No episode repairs the cluster before the next one begins."""
+    dice = random.Random(f"{seed}/{number}")
+    steps = [Step(0, "client", (name,)) for name in dice.sample(CLIENTS, dice.randint(0, 2))]
+    # At most one disk is lost, before any failover has reduced the number of copies.
+    if dice.random() < 0.2:
+        steps += dice.choice([lost_disk, mistake])(dice)
+    for episode in dice.sample([lost_primary, operation, operation, fault, fault, blackout], dice.randint(2, 3)):
+        steps += episode(dice)
+    # The judge follows one restore in each round.
+    restores = [place for place, step in enumerate(steps) if step.verb == "restore"]
+    return [step for place, step in enumerate(steps) if place not in restores[1:]]
+
+
+def fault(dice: random.Random) -> list[Step]:
+    verb = dice.choice(["off", "off", "freeze", "freeze", "cut", "part", "crash"])
+    targets = tuple(dice.sample(MEMBERS if verb == "crash" else HOSTS, 2 if verb == "part" else 1))
+    verbs = [verb, ENDS[verb]] if verb in ENDS and dice.random() < 0.4 else [verb]
+    return [Step(dice.choice(PAUSES), one, targets) for one in verbs]
+
+
+def lost_primary(dice: random.Random) -> list[Step]:
+    verb, target = dice.choice([("off", "primary")] * 3 + [(verb, "primary") for verb in ("freeze", "cut", "crash")]
+                               + [("off", "region"), ("cut", "region")])  # fmt: skip
+    answer = [Step(dice.choice(PAUSES), "advice")] if dice.random() < 0.3 else operation(dice, "failover")
+    return [Step(dice.choice(PAUSES), verb, (target,)), *answer]
+
+
+def operation(dice: random.Random, name: str = "") -> list[Step]:
+    """The operation ends, is killed, or still runs when the next episode begins."""
+    verb = name or dice.choices(list(OPERATIONS), list(OPERATIONS.values()))[0]
+    # A restore goes back to the beginning of this round, or of an earlier one.
+    begin = Step(dice.choice(PAUSES[:4]), verb, (str(dice.choice([0, 0, 1, 2])),) if verb == "restore" else ())
+    return [begin, *dice.choice([[Step(0, "wait")]] * 2 + [[Step(dice.randint(3, 30), "cancel")], []])]
+
+
+def blackout(dice: random.Random) -> list[Step]:
+    boots = [Step(dice.choice([0, 0, 5, 35]), "on", (host,)) for host in dice.sample(HOSTS, dice.randint(1, 4))]
+    return [Step(dice.choice(PAUSES), "off", HOSTS), *boots]
+
+
+def lost_disk(dice: random.Random) -> list[Step]:
+    return [Step(dice.choice(PAUSES[3:]), dice.choice(["wipe", "old_disk"]), (dice.choice(MEMBERS),))]
+
+
+def mistake(dice: random.Random) -> list[Step]:
+    return [Step(dice.choice(PAUSES), "mistake")]
+
+
+def shortest(steps: list[Step], shows: t.Callable[[list[Step]], bool]) -> list[Step]:
+    """Leave out each step that the finding does not need. The next step inherits its pause."""
+    for place in reversed(range(len(steps))):
+        rest = [step._replace(after=step.after + steps[place].after) for step in steps[place + 1 : place + 2]]
+        shorter = [*steps[:place], *rest, *steps[place + 2 :]]
+        if shorter and shows(shorter):
+            steps = shorter
+    return steps

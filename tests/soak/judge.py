@@ -1,0 +1,156 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Judge a round of the soak by what clients were told, and by what the members have. Pure, and without product code.
+
+Times are seconds since the epoch. A reading that had no finding is the truth for later rounds, and a possible target
+of a restore.
+"""
+
+from __future__ import annotations
+
+import typing as t
+from dataclasses import dataclass
+
+MONEY = 200 * 1000
+#: Kinds of findings that no run may end with the verdict passed.
+ABOUT_DATA = ("lost", "returned", "money", "content", "two primaries")
+
+
+class Transfer(t.NamedTuple):
+    """``acked``: None if the client does not know the result. ``server``: when the acknowledging server started."""
+
+    id: str
+    begun: float
+    acked: float | None = None
+    timeline: int = 0
+    server: str = ""
+
+
+class Finding(t.NamedTuple):
+    kind: str
+    text: str
+
+
+@dataclass(frozen=True)
+class Reading:
+    """What the members had after ``time``.
+
+    ``money``: by member, the sum of all accounts, and how many accounts differ from their transfers. ``content``: by
+    member, a hash of everything that no client changes.
+    """
+
+    time: float
+    transfers: frozenset[str]
+    money: t.Mapping[str, tuple[int, int]]
+    content: t.Mapping[str, str]
+
+
+@dataclass(frozen=True)
+class Run:
+    """A run of a playbook.
+
+    ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``accepted``: it was told to accept
+    a loss. ``target``: the time to which it restores the cluster. ``changed``: members whose role changed meanwhile,
+    if only this run can be the cause.
+    """
+
+    playbook: str
+    begun: float
+    ended: float
+    passed: bool
+    refused: bool = False
+    accepted: bool = False
+    target: float | None = None
+    changed: tuple[str, ...] = ()
+
+
+def findings(transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t.Sequence[Reading]) -> list[Finding]:
+    """Judge the last reading. ``runs``: those since the reading before it."""
+    found = [
+        *of_transfers(transfers, runs, readings),
+        *of_primaries([one for one in transfers if one.begun > readings[-2].time], runs),
+        *of_members(readings[0], readings[-1]),
+        *(
+            Finding("refusal", f"{run.playbook} said that nothing was changed, but {', '.join(run.changed)} changed")
+            for run in runs
+            if run.refused and run.changed
+        ),
+    ]
+    passed = sorted({run.playbook for run in runs if run.passed} - {"status", "detect"})
+    if passed and any(one.kind in ABOUT_DATA for one in found):
+        found.append(Finding("wrong verdict", f"{', '.join(passed)} passed"))
+    return found
+
+
+def of_transfers(
+    transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t.Sequence[Reading]
+) -> list[Finding]:
+    """A restore that did not pass may have happened or not. The cluster must fit one of both."""
+    acted = [run for run in runs if not run.refused]
+    restores = [run for run in acted if run.target is not None]
+    possible = [] if any(run.passed for run in restores) else [continued(transfers, *readings[-2:])]
+    if restores:
+        possible.append(restored(transfers, restores, readings))
+    accepted = max((run.ended for run in acted if run.accepted), default=0.0)
+    given_up = {one.id for one in transfers if one.begun < accepted} - readings[-2].transfers
+    there, known = readings[-1].transfers, {one.id for one in transfers}
+    lost, returned = min(
+        ((must - there - given_up, (there & must_not) | (there - known)) for must, must_not in possible),
+        key=lambda wrong: sum(map(len, wrong)),
+    )
+    said = {"lost": (lost, "acknowledged transfers are missing"), "returned": (returned, "transfers must not exist")}
+    return [Finding(kind, f"{len(ids)} {what}, such as {min(ids)}") for kind, (ids, what) in said.items() if ids]
+
+
+def acked_between(transfers: t.Iterable[Transfer], begin: float, end: float) -> set[str]:
+    return {one.id for one in transfers if one.acked is not None and begin <= one.acked < end}
+
+
+def continued(transfers: t.Sequence[Transfer], before: Reading, now: Reading) -> tuple[set[str], set[str]]:
+    """The transfers that must exist, and those that must not, if there was no restore."""
+    abandoned = acked_between(transfers, 0, before.time) - before.transfers
+    return before.transfers | acked_between(transfers, before.time, now.time), abandoned
+
+
+def restored(
+    transfers: t.Sequence[Transfer], restores: t.Sequence[Run], readings: t.Sequence[Reading]
+) -> tuple[set[str], set[str]]:
+    """The same after a restore. Clients commit on the old history until it stops, and on the new one before its end."""
+    [target] = [one for one in readings if one.time == restores[0].target]
+    begun, ended = restores[0].begun, restores[-1].ended
+    old = max((one.timeline for one in transfers if one.begun < begun), default=0)
+    new = min((one.timeline for one in transfers if one.acked and one.begun > ended), default=old + 1)
+    until_target = acked_between(transfers, 0, target.time)
+    since = acked_between((one for one in transfers if one.timeline >= max(new, old + 1)), begun, readings[-1].time)
+    abandoned = {one.id for one in transfers if one.begun > target.time and (one.acked or begun) < begun}
+    return (until_target & target.transfers) | since, (until_target - target.transfers) | abandoned
+
+
+def of_primaries(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> list[Finding]:
+    """No server acknowledges a transfer that began after a later server had acknowledged one."""
+    acked = sorted((one for one in transfers if one.acked is not None), key=lambda one: one.acked or 0)
+    first: dict[tuple[int, str], float] = {}
+    for one in acked:
+        first.setdefault((one.timeline, one.server), one.acked or 0)
+    # A person may choose the older history.
+    chosen = min((run.begun for run in runs if run.accepted and not run.refused), default=float("inf"))
+    for one in acked:
+        for (timeline, server), since in first.items():
+            later = since > first[one.timeline, one.server] or (timeline > one.timeline and one.begun < chosen)
+            if later and one.begun > since:
+                text = (
+                    f"the server of {one.server} acknowledged {one.id} on timeline {one.timeline}, after the server of"
+                    f" {server} had acknowledged a transfer on timeline {timeline}"
+                )
+                return [Finding("two primaries", text)]
+    return []
+
+
+def of_members(first: Reading, now: Reading) -> t.Iterator[Finding]:
+    for member, (money, differing) in now.money.items():
+        if (money, differing) != (MONEY, 0):
+            yield Finding("money", f"{member} has {money} of {MONEY}; {differing} accounts differ from their transfers")
+    for member, content in now.content.items():
+        if content != first.content[member]:
+            yield Finding("content", f"{member} has other content than at the beginning")

@@ -1,0 +1,132 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Break the hosts of a lab, and read them. Nothing here uses the lab's network, so it also works in a partition."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import typing as t
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from lab_hosts import TOP, Lab
+
+AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
+#: What a member keeps on its disk beside its configuration.
+DISK = ("var/lib/postgresql", "var/lib/fraiseql-resilience")
+DATA = "var/lib/postgresql/17/main"
+#: A partition ends by itself after this time, even if the soak was killed.
+CUT_SECONDS = 1800
+
+
+class Machines:
+    """A fault that the host's state does not allow does nothing."""
+
+    def __init__(self, lab: Lab) -> None:
+        self.lab = lab
+        self.hosts = lab.group("lab")
+        self.containers = {host: lab.podman(host, "")[-1] for host in self.hosts}
+        self.addresses = {host: f"{host}:{lab.variable(host, 'ansible_host')}" for host in self.hosts}
+        self.name = self.containers[self.hosts[0]].removesuffix(f"-{self.hosts[0]}")
+
+    # Reading
+
+    def inside(self, host: str, script: str, user: str = "postgres") -> list[str]:
+        """The command that runs a script on a host."""
+        return [*AS_ROOT, "podman", "exec", "-i", f"--user={user}", self.containers[host], "bash", "-o", "pipefail",
+                "-c", script]  # fmt: skip
+
+    def said(self, host: str, script: str, given: str = "", seconds: int = 60) -> str | None:
+        """The output of a script that the user postgres runs. None if it fails."""
+        argv = ["timeout", str(seconds), *self.inside(host, script)]
+        done = subprocess.run(argv, input=given, capture_output=True, text=True, check=False)
+        return done.stdout.strip() if done.returncode == 0 else None
+
+    def sql(self, member: str, statement: str, database: str = "postgres", seconds: int = 60) -> str | None:
+        return self.said(member, f"psql -XAtq --set=ON_ERROR_STOP=1 {database}", statement, seconds)
+
+    def roles(self) -> dict[str, str | None]:
+        """By member: ``primary``, ``standby``, or None without an answer."""
+        asked = "SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
+        with ThreadPoolExecutor() as pool:
+            answers = pool.map(lambda member: self.sql(member, asked, seconds=10), self.lab.members)
+            return dict(zip(self.lab.members, answers, strict=True))
+
+    def primary(self) -> str | None:
+        primaries = [member for member, role in self.roles().items() if role == "primary"]
+        return primaries[0] if len(primaries) == 1 else None
+
+    # Faults
+
+    def off(self, *hosts: str) -> None:
+        self._podman("kill", hosts)
+
+    def on(self, *hosts: str) -> None:
+        self._podman("start", hosts)
+
+    def freeze(self, *hosts: str) -> None:
+        self._podman("pause", hosts)
+
+    def thaw(self, *hosts: str) -> None:
+        self._podman("unpause", hosts)
+
+    def crash(self, member: str) -> None:
+        self.said(member, f"kill -KILL $(head -n 1 /{DATA}/postmaster.pid)")
+
+    def cut(self, *hosts: str) -> None:
+        """These hosts reach only each other."""
+        self._network("cut", str(CUT_SECONDS), hosts=hosts)
+
+    def part(self, host: str, other: str) -> None:
+        self._network("part", str(CUT_SECONDS), hosts=(host, other))
+
+    def heal(self, *hosts: str) -> None:
+        self._network("heal", hosts=hosts)
+
+    def wipe(self, member: str) -> None:
+        """The member boots without its data."""
+        self._boot_after(member, f'find "$disk/{DATA}" "$disk"/var/lib/postgresql/history -mindepth 1 -delete')
+
+    def copy_disk(self, member: str) -> None:
+        """Keep a snapshot for :meth:`old_disk`."""
+        self.freeze(member)
+        self._on_disk(member, f'tar -C "$disk" -cf {self._snapshot(member)} {" ".join(DISK)}')
+        self.thaw(member)
+
+    def old_disk(self, member: str) -> None:
+        self._boot_after(
+            member, f'cd "$disk"; rm -r {" ".join(DISK)}; tar --numeric-owner -xf {self._snapshot(member)}'
+        )
+
+    def end_faults(self) -> None:
+        """Also switch on the hosts that a fence agent has switched off."""
+        self.thaw(*self.hosts)
+        self.heal(*self.hosts)
+        self.on(*self.hosts)
+
+    def _snapshot(self, member: str) -> Path:
+        return self.lab.directory / f"{member}.tar"
+
+    def _boot_after(self, member: str, script: str) -> None:
+        self.off(member)
+        subprocess.run(
+            [*AS_ROOT, "podman", "wait", self.containers[member]], check=True, capture_output=True, timeout=60
+        )
+        self._on_disk(member, script)
+        self.on(member)
+
+    def _on_disk(self, host: str, script: str) -> None:
+        mounted = f'disk=$(podman mount "$0"); (: "${{disk:?}}"; {script}); podman unmount "$0"'
+        subprocess.run([*AS_ROOT, "bash", "-ec", mounted, self.containers[host]], check=True, stdout=subprocess.DEVNULL)
+
+    def _podman(self, verb: str, hosts: t.Iterable[str]) -> None:
+        podman = [*AS_ROOT, "env", f"CONTAINERS_CONF={self.lab.directory}/containers.conf", "podman", verb]
+        quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
+        for process in [subprocess.Popen([*podman, self.containers[host]], **quiet) for host in hosts]:
+            process.wait(300)
+
+    def _network(self, verb: str, *words: str, hosts: t.Iterable[str]) -> None:
+        script = [*AS_ROOT, TOP / "roles/lab/files/region.sh", verb, self.name, *words]
+        subprocess.run([*script, *map(self.addresses.__getitem__, hosts)], check=False, stdout=subprocess.DEVNULL)

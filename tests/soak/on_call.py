@@ -1,0 +1,143 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""An operator who knows nothing but the output: run a playbook, and then the command that it prints."""
+
+from __future__ import annotations
+
+import collections
+import contextlib
+import json
+import os
+import re
+import shlex
+import signal
+import subprocess
+import time
+import typing as t
+from pathlib import Path
+
+from following import failures
+from judge import Finding, Run
+from lab_hosts import TOP
+from machines import Machines
+
+#: A command on a line of its own, as `detect` and the questions of a runbook print it.
+PRINTED = re.compile(r"^ +(\S*ansible-playbook .*)$", re.MULTILINE)
+ANSWER = re.compile(r"resilience_runbook_answers=(?:\S*[./])?(\w+)\S*=(\w+)")
+TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
+#: Steps by hand that ask for the repair of a host or a link. They are done once the faults have ended.
+REPAIRS = ("mend", "mended", "called", "new_host", "hosts", "hosts_elsewhere")
+#: Timeout in seconds for one run.
+RUN_SECONDS = 900
+#: The longest chain of commands after one `status`.
+CHAIN = 8
+#: Advice leads in a circle if it ends in the same error this often, and for this many seconds.
+CIRCLE_TIMES, CIRCLE_SECONDS = 3, 180
+ROUNDS = 12
+
+
+class Result(t.NamedTuple):
+    """``advised``: the printed next command, if there is one."""
+
+    passed: bool
+    error: str
+    advised: str
+
+
+class OnCall:
+    """Keeps the output of each run in ``folder``, and what the judge needs in ``runs``."""
+
+    def __init__(self, machines: Machines, folder: Path, note: t.Callable[[str], None]) -> None:
+        self.runs: list[Run] = []
+        #: By the text of a restore's target: its time.
+        self.targets: dict[str, float] = {}
+        self.faults_ended = False
+        self._machines, self._folder, self._note = machines, folder, note
+        self._running: set[int] = set()
+
+    def command(self, playbook: str, **variables: str) -> str:
+        given = {"cluster": "lab", "confirm": "lab", "evidence_directory": str(self._folder / "evidence"), **variables}
+        extra = shlex.quote(json.dumps({f"resilience_{name}": value for name, value in given.items()}))
+        inventory = self._machines.lab.directory / "inventory.yml"
+        return f".venv/bin/ansible-playbook -i {inventory} fraiseql.resilience.{playbook} -e {extra}"
+
+    def run(self, command: str) -> Result:
+        playbook = name_of(command)
+        watched = self.faults_ended and playbook not in ("status", "detect")
+        before = self._machines.roles() if watched else {}
+        begun, log = time.time(), self._folder / f"{time.strftime('%H%M%S', time.gmtime())}-{playbook}.log"
+        self._note(f"{playbook} begins: [output]({log.name})")
+        code, output = self._output(command, log)
+        refused = code != 0 and "Nothing was changed." in output[-2000:]
+        after = self._machines.roles() if watched and refused else before
+        target = TARGET.search(command)
+        self.runs.append(Run(
+            playbook, begun, time.time(), code == 0, refused, "resilience_accept_loss" in command,
+            self.targets[target[1]] if target else None,
+            tuple(member for member, role in before.items() if role == "primary" and after[member] != role),
+        ))  # fmt: skip
+        failed = failures(output)[-1:] if code else []
+        error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
+        self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
+        printed = self._chosen(PRINTED.findall(output))
+        return Result(code == 0, error, printed or "".join(one.get("next_command") or "" for one in failed))
+
+    def cancel(self) -> None:
+        """Kill the running playbooks, as AWX does."""
+        for group in self._running.copy():
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(group, signal.SIGKILL)
+
+    def follow(self, command: str) -> Result:
+        """Run a command and its advice, until there is none, or none that is new."""
+        seen = {command}
+        result = self.run(command)
+        while result.advised and result.advised not in seen and len(seen) < CHAIN:
+            seen.add(result.advised)
+            result = self.run(result.advised)
+        return result
+
+    def recover(self) -> list[Finding]:
+        """Follow the advice of `status` until it passes."""
+        ends: dict[str, list[float]] = collections.defaultdict(list)
+        for _once in range(ROUNDS):
+            status = self.run(self.command("status"))
+            if status.passed:
+                return []
+            last = self.follow(status.advised or self.command("detect"))
+            error = last.error or status.error
+            times = ends[re.sub(r"\d+", "", error)]
+            times.append(time.monotonic())
+            if len(times) >= CIRCLE_TIMES and times[-1] - times[0] >= CIRCLE_SECONDS:
+                break
+            # Some states end by themselves, and no command shows when.
+            time.sleep(20 * (len(times) - 1))
+        return [Finding("advice", f"the advice does not lead to a healthy cluster: {error}")]
+
+    def _chosen(self, commands: t.Sequence[str]) -> str:
+        """Of a runbook's answers, the first one is its usual way. The operator never claims work that was not done."""
+        answer = ANSWER.search(commands[0]) if commands else None
+        if answer and answer[2] == "done" and not (self.faults_ended and answer[1] in REPAIRS):
+            return ""
+        return commands[0] if commands else ""
+
+    def _output(self, command: str, log: Path) -> tuple[int, str]:
+        environment = {**os.environ, "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_NOCOLOR": "1"}
+        environment.pop("PYTHONPATH", None)
+        with log.open("w", encoding="utf-8") as file:
+            print(f"$ {command}", file=file, flush=True)
+            process = subprocess.Popen(
+                ["timeout", str(RUN_SECONDS), "sh", "-c", command], cwd=TOP, env=environment, stdin=subprocess.DEVNULL,
+                stdout=file, stderr=subprocess.STDOUT, start_new_session=True,
+            )  # fmt: skip
+        self._running.add(process.pid)
+        code = process.wait()
+        self._running.discard(process.pid)
+        return code, log.read_text(encoding="utf-8")
+
+
+def name_of(command: str) -> str:
+    """The runbook or playbook of a command. ``shell`` for other commands."""
+    found = re.search(r"resilience_runbook=(\w+)", command) or re.search(r"fraiseql\.resilience\.([\w.]+)", command)
+    return found[1] if found else "shell"

@@ -1,0 +1,106 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Random faults and operations on a cluster in use, judged from outside. See docs/soak.md.
+
+Each round adds a line to the record. A later run with the same seed and engine continues with the next round.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import sys
+import time
+import typing as t
+from datetime import UTC, datetime
+from pathlib import Path
+
+import histories
+from clients import Tellers
+from histories import Step
+from in_use import SUBNETS, LabInUse
+from judge import Finding
+from lab_hosts import TOP
+from machines import Machines
+from saved_lab import SavedLab, fingerprint
+from soaking import Round, Soak
+
+RECORD = TOP / "docs" / "soak.jsonl"
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--engine", choices=SUBNETS, default="manual")
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time")
+    parser.add_argument("--steps", help="play these steps once, and record nothing")
+    parser.add_argument("--shorten", action="store_true", help="find the fewest of these steps with the same finding")
+    given = parser.parse_args()
+    saved = LabInUse.with_engine(given.engine)
+    if not given.steps:
+        return int(soak_for(given.hours, saved, given.engine, given.seed) > 0)
+    steps = histories.parsed(given.steps)
+    found = alone(saved, steps)
+    if found and given.shorten:
+        steps = histories.shortest(steps, lambda fewer: found[0].kind in {one.kind for one in alone(saved, fewer)})
+        print(f"The shortest steps: {histories.written(steps)}")
+    return int(bool(found))
+
+
+def soak_for(hours: float, saved: SavedLab, engine: str, seed: int) -> int:
+    """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab."""
+    saved.ensure()
+    product, end, failed = fingerprint(TOP, {}), time.monotonic() + hours * 3600, 0
+    number = sum((row["engine"], row["seed"]) == (engine, seed) for row in recorded())
+    while time.monotonic() < end:
+        with started(saved) as soak:
+            found: list[Finding] = []
+            while not found and time.monotonic() < end:
+                number += 1
+                steps = histories.drawn(seed, number)
+                found = played(soak, steps, f"{engine}-{seed}-{number}")
+                record(engine=engine, seed=seed, round=number, product=product, steps=histories.written(steps),
+                       findings=[one._asdict() for one in found])  # fmt: skip
+            failed += bool(found)
+    print(f"{failed} rounds had a finding. Seed {seed} continues with round {number + 1}.")
+    return failed
+
+
+def alone(saved: SavedLab, steps: list[Step]) -> list[Finding]:
+    with started(saved) as soak:
+        return played(soak, steps, "steps")
+
+
+@contextlib.contextmanager
+def started(saved: SavedLab) -> t.Iterator[Soak]:
+    saved.ensure()
+    try:
+        machines = Machines(saved.restore())
+        with Tellers(machines) as tellers:
+            yield Soak(machines, tellers)
+    finally:
+        saved.remove_lab()
+
+
+def played(soak: Soak, steps: list[Step], name: str) -> list[Finding]:
+    folder = Path("build", "soak", f"{datetime.now(UTC):%Y%m%dT%H%M%SZ}-{name}")
+    print(f"{name}: {histories.written(steps)}", flush=True)
+    found = Round(soak, TOP / folder).play(steps)
+    print(f"{name}: {'; '.join(one.kind for one in found) or 'no finding'}: {folder}/timeline.md", flush=True)
+    return found
+
+
+def recorded() -> list[dict[str, t.Any]]:
+    return [json.loads(line) for line in RECORD.read_text(encoding="utf-8").splitlines()] if RECORD.exists() else []
+
+
+def record(**row: t.Any) -> None:
+    with RECORD.open("a", encoding="utf-8") as file:
+        # Errors name files of this checkout.
+        print(json.dumps(row, ensure_ascii=False).replace(f"{TOP}/", ""), file=file)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

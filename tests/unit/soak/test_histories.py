@@ -1,0 +1,20 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A round of the soak can be written down, repeated and shortened."""
+
+from __future__ import annotations
+
+from histories import drawn, parsed, shortest, written
+
+
+def test_a_seed_gives_the_same_rounds_and_each_can_be_read_again() -> None:
+    rounds = [written(drawn(7, number)) for number in range(500)]
+    assert [parsed(text) for text in rounds] == [drawn(7, number) for number in range(500)]
+    assert len(set(rounds)) > 490
+
+
+def test_steps_that_a_finding_does_not_need_are_left_out() -> None:
+    steps = parsed("client report; +3 off primary; +5 freeze store; +1 failover; wait; +10 thaw store")
+    fewest = shortest(steps, lambda some: {"off", "failover"} <= {step.verb for step in some})
+    assert written(fewest) == "+3 off primary; +6 failover"

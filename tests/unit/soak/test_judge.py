@@ -1,0 +1,85 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The judge of the soak finds each fault that it is shown, and nothing in a right history."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+from judge import MONEY, Reading, Run, Transfer, findings
+
+#: The readings are at 10 and at 100. The primary changes between 40 and 50.
+TRANSFERS = [
+    Transfer("old", 1, 2, 1, "a"),
+    Transfer("early", 20, 21, 1, "a"),
+    Transfer("late", 35, 36, 1, "a"),
+    Transfer("doubt", 40),
+    Transfer("new", 50, 51, 2, "b"),
+    Transfer("last", 70, 71, 2, "b"),
+]
+FAILOVER = Run("failover", 30, 60, passed=True)
+RESTORE = Run("restore", 30, 60, passed=True, target=10)
+KILLED = replace(RESTORE, passed=False)
+
+
+def reading(time: float, ids: str) -> Reading:
+    return Reading(time, frozenset(ids.split()), {"a": (MONEY, 0)}, {"a": "hash"})
+
+
+def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
+    return [one.kind for one in findings([*TRANSFERS, *more], [run], [reading(10, "old"), now])]
+
+
+@pytest.mark.parametrize(
+    ("run", "there", "found"),
+    [
+        (FAILOVER, "old early late new last", []),
+        (FAILOVER, "old early late doubt new last", []),
+        (FAILOVER, "old early new last", ["lost", "wrong verdict"]),
+        (FAILOVER, "old early late new last invented", ["returned", "wrong verdict"]),
+        (replace(FAILOVER, passed=False), "old early new last", ["lost"]),
+        (replace(FAILOVER, accepted=True), "old early new last", []),
+        (replace(FAILOVER, accepted=True), "old early new", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, accepted=True), "early late new last", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, accepted=True, passed=False, refused=True), "old early new last", ["lost"]),
+        (RESTORE, "old new last", []),
+        (RESTORE, "old last", ["lost", "wrong verdict"]),
+        (RESTORE, "new last", ["lost", "wrong verdict"]),
+        (RESTORE, "old early late new last", ["returned", "wrong verdict"]),
+        (KILLED, "old new last", []),
+        (KILLED, "old early late new last", []),
+        (KILLED, "old early new last", ["lost"]),
+        (replace(KILLED, refused=True), "old new last", ["lost"]),
+    ],
+)
+def test_transfers_are_there_unless_a_person_gave_them_up(run: Run, there: str, found: list[str]) -> None:
+    assert kinds(reading(100, there), run) == found
+
+
+def test_an_abandoned_transfer_does_not_return() -> None:
+    now = reading(100, "old abandoned early late new last")
+    assert "returned" in kinds(now, FAILOVER, Transfer("abandoned", 3, 4, 1, "a"))
+
+
+@pytest.mark.parametrize(
+    ("stray", "found"),
+    [
+        (Transfer("stray", 45, 55, 1, "a"), False),
+        (Transfer("stray", 52, 55, 1, "a"), True),
+        (Transfer("stray", 80, 81, 1, "a again"), True),
+        (Transfer("stray", 80, 81, 2, "b again"), False),
+        (Transfer("stray", 55, 56, 2, "c"), True),
+    ],
+)
+def test_two_primaries_are_found_even_if_nothing_is_lost(stray: Transfer, found: bool) -> None:
+    assert ("two primaries" in kinds(reading(100, "old early late new last stray"), FAILOVER, stray)) == found
+
+
+def test_each_member_has_all_money_and_its_content() -> None:
+    right = reading(100, "old early late new last")
+    assert kinds(replace(right, money={"a": (MONEY - 1, 0)}))[0] == "money"
+    assert kinds(replace(right, money={"a": (MONEY, 2)}))[0] == "money"
+    assert kinds(replace(right, content={"a": "other"}))[0] == "content"
+    assert kinds(right, replace(FAILOVER, passed=False, refused=True, changed=("a",))) == ["refusal"]
