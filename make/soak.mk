@@ -1,4 +1,4 @@
-# The soak: random faults and operations on a cluster in use, judged from outside. See docs/soak.md.
+# The soak: random faults and operations on a cluster in use, judged from outside. See tests/soak/README.md.
 
 # No round begins after this time.
 HOURS ?= 1
@@ -9,6 +9,6 @@ STEPS ?=
 
 .PHONY: soak
 
-soak: setup ## Run random faults and operations on a cluster in use, and add them to docs/soak.jsonl. HOURS=2 SEED=7 ENGINE=patroni
+soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
 	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak/soak.py \
 	  --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten)

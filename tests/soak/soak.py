@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Random faults and operations on a cluster in use, judged from outside. See docs/soak.md.
+"""Random faults and operations on a cluster in use, judged from outside. See README.md.
 
 Each round adds a line to the record. A later run with the same seed and engine continues with the next round.
 """
@@ -27,7 +27,7 @@ from machines import Machines
 from saved_lab import SavedLab, fingerprint
 from soaking import Round, Soak
 
-RECORD = TOP / "docs" / "soak.jsonl"
+RECORD = Path(__file__).with_name("record.jsonl")
 
 
 def main() -> int:
