@@ -61,9 +61,9 @@ class Tellers:
     def transfers(self) -> list[Transfer]:
         return list(self._transfers.copy().values())
 
-    def served(self, since: float) -> bool:
-        """Whether a transfer through the gateway has begun since then, and was acknowledged."""
-        return any(one.acked and one.begun > since and one.id.startswith("observer") for one in self.transfers())
+    def served(self, host: str, since: float) -> bool:
+        """Whether the teller on this host has begun a transfer since then, which was acknowledged."""
+        return any(one.acked and one.begun > since and one.id.startswith(host) for one in self.transfers())
 
     def _keep_running(self, host: str, dsn: str) -> None:
         while not self._ended.is_set():

@@ -9,13 +9,13 @@ import os
 import subprocess
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 from lab_hosts import TOP, Lab
 
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 #: What a member keeps on its disk beside its configuration.
-DISK = ("var/lib/postgresql", "var/lib/fraiseql-resilience")
+DISK = "var/lib/postgresql var/lib/fraiseql-resilience"
+SNAPSHOT = "/root/old-disk.tar"
 DATA = "var/lib/postgresql/17/main"
 #: A partition ends by itself after this time, even if the soak was killed.
 CUT_SECONDS = 1800
@@ -87,27 +87,22 @@ class Machines:
 
     def wipe(self, member: str) -> None:
         """The member boots without its data."""
-        self._boot_after(member, f'find "$disk/{DATA}" "$disk"/var/lib/postgresql/history -mindepth 1 -delete')
+        self._boot_after(member, f"find /{DATA} /var/lib/postgresql/history -mindepth 1 -delete")
 
     def copy_disk(self, member: str) -> None:
         """Keep a snapshot for :meth:`old_disk`."""
         self.freeze(member)
-        self._on_disk(member, f'tar -C "$disk" -cf {self._snapshot(member)} {" ".join(DISK)}')
+        self._on_disk(member, f"tar -cf {SNAPSHOT} {DISK}")
         self.thaw(member)
 
     def old_disk(self, member: str) -> None:
-        self._boot_after(
-            member, f'cd "$disk"; rm -r {" ".join(DISK)}; tar --numeric-owner -xf {self._snapshot(member)}'
-        )
+        self._boot_after(member, f"rm -r {DISK} && tar -xf {SNAPSHOT}")
 
     def end_faults(self) -> None:
         """Also switch on the hosts that a fence agent has switched off."""
         self.thaw(*self.hosts)
         self.heal(*self.hosts)
         self.on(*self.hosts)
-
-    def _snapshot(self, member: str) -> Path:
-        return self.lab.directory / f"{member}.tar"
 
     def _boot_after(self, member: str, script: str) -> None:
         self.off(member)
@@ -118,8 +113,10 @@ class Machines:
         self.on(member)
 
     def _on_disk(self, host: str, script: str) -> None:
-        mounted = f'disk=$(podman mount "$0"); (: "${{disk:?}}"; {script}); podman unmount "$0"'
-        subprocess.run([*AS_ROOT, "bash", "-ec", mounted, self.containers[host]], check=True, stdout=subprocess.DEVNULL)
+        """Without chroot, a link on the host's disk could lead root to the files of this machine."""
+        mounted = 'chroot "$(podman mount "$0")" sh -c "$1" && podman unmount "$0"'
+        argv = [*AS_ROOT, "sh", "-c", mounted, self.containers[host], script]
+        subprocess.run(argv, check=True, stdout=subprocess.DEVNULL, timeout=600)
 
     def _podman(self, verb: str, hosts: t.Iterable[str]) -> None:
         podman = [*AS_ROOT, "env", f"CONTAINERS_CONF={self.lab.directory}/containers.conf", "podman", verb]
@@ -129,4 +126,5 @@ class Machines:
 
     def _network(self, verb: str, *words: str, hosts: t.Iterable[str]) -> None:
         script = [*AS_ROOT, TOP / "roles/lab/files/region.sh", verb, self.name, *words]
-        subprocess.run([*script, *map(self.addresses.__getitem__, hosts)], check=False, stdout=subprocess.DEVNULL)
+        addresses = [self.addresses[host] for host in hosts]
+        subprocess.run([*script, *addresses], check=False, stdout=subprocess.DEVNULL, timeout=120)

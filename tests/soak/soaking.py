@@ -67,9 +67,11 @@ class Soak:
         """:raises Unhealthy: clients do not commit, or a member does not follow the primary."""
         # A restore's target has microseconds.
         now = round(time.time(), 3)
-        if not eventually(lambda: self.tellers.served(since=now), seconds=HEALTHY_SECONDS):
-            raise Unhealthy("no transfer through the gateway is acknowledged")
         primary, members = self.primary(), self.machines.lab.members
+        # Without the members' tellers, the judge could not find a second primary.
+        for host in ("observer", primary):
+            if not eventually(functools.partial(self.tellers.served, host, since=now), seconds=HEALTHY_SECONDS):
+                raise Unhealthy(f"no transfer of the teller on {host} is acknowledged")
         transfers = frozenset(self.ask(primary, "SELECT id FROM transfer", "bank").split())
         lsn = self.ask(primary, "SELECT pg_current_wal_lsn()")
         follow = f"SELECT application_name FROM pg_stat_replication WHERE replay_lsn >= '{lsn}'"

@@ -5,7 +5,7 @@
 
 It prints one line of JSON before each transfer, and one more if the commit was acknowledged. Times are those of the
 lab's kernel, which all hosts share. It never cancels a commit, because PostgreSQL would then acknowledge it without a
-standby.
+standby. It ends at its next line after the soak has stopped reading.
 """
 
 from __future__ import annotations
