@@ -66,15 +66,16 @@
     - name: Promote a standby unless an earlier failover has already done it
       when: not earlier.stat.exists | default(false) and cluster.engine == 'manual'
       block:
-        # A stopped member matters only beside the lost primary, and then that primary is named.
+        # A stopped member matters only beside the lost primary, and then that primary or its region is named.
         - name: Read the end of the WAL on restarted standbys and stopped members
           fraiseql.resilience.received_wal:
             state: held
           delegate_to: "{{ item }}"
           loop: >-
-            {{ (cluster.members | selectattr('replays_own_wal') + (stopped if resilience_lost_primary | default('', true) else []))
+            {{ (cluster.members | selectattr('replays_own_wal') + (stopped if named else []))
                | map(attribute='name') | reject('==', resilience_lost_primary | default('')) }}
           vars:
+            named: "{{ resilience_lost_primary | default('', true) or resilience_lost_region | default('', true) }}"
             stopped: "{{ cluster.members | selectattr('standing', '==', 'refused') | selectattr('ssh_answers') }}"
           register: held
           failed_when: false
@@ -188,6 +189,7 @@
             state: promoted
             # The candidate always replays the WAL that it has itself.
             require_lsn: "{{ carried.require_lsn | default(omit) }}"
+            surpass_lsn: "{{ plan.furthest_lsn }}"
             received_wal: "{{ carried.packed | default(omit) }}"
             accepted_loss: "{{ resilience_accept_loss | default(omit, true) }}"
           delegate_to: "{{ plan.candidate | default(repository) }}"

@@ -117,6 +117,19 @@
       # In check mode, a replaced host is not a member yet.
       when: not (member_is_new and ansible_check_mode)
 
+    - name: Check that the other members have a directory for each tablespace
+      fraiseql.resilience.pgbackrest_restore:
+        type: standby
+        repo: "{{ planned.repo }}"
+        set: "{{ planned.set }}"
+        keep: false
+        tablespaces: "{{ planned.tablespaces }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ restore.members | reject('==', restore.member) if planned.tablespaces | default([]) else [] }}"
+      check_mode: true
+      changed_when: false
+      when: not (hostvars[item].new_host and ansible_check_mode)
+
     - name: Show the plan of the restore
       ansible.builtin.include_tasks: tasks/restore_shown.yml
 
@@ -262,6 +275,7 @@
         set: "{{ observed.planned.set }}"
         delta: true
         keep: false
+        tablespaces: "{{ observed.planned.tablespaces }}"
 
     - name: Replay WAL of a time with higher settings
       fraiseql.resilience.recovery_end:

@@ -275,10 +275,11 @@
           register: cluster
 
         - name: Let commits wait for a synchronous standby if one streams
-          ansible.builtin.include_tasks: tasks/commits_confirmed.yml
+          ansible.builtin.include_tasks: tasks/{{ 'commits_confirmed' if released else 'commits_recorded' }}.yml
           vars:
             observers: ["{{ inventory_hostname }}"]
-          when: cluster.primary is not none and (cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0)
+            released: "{{ cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0 }}"
+          when: cluster.primary is not none
 
 - name: Report clusters without monitoring
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"

@@ -59,11 +59,20 @@
       register: earlier
       failed_when: earlier is failed and item.standing != 'standby'
       # A drill, another operation, or another candidate needs a switchover of its own.
-      when: not ansible_check_mode and not nested and resilience_candidate | default(cluster.primary, true) == cluster.primary
+      when: not nested and resilience_candidate | default(cluster.primary, true) == cluster.primary
 
     - name: Skip the switchover if the primary is in its home region
       ansible.builtin.meta: end_play
       when: not switchover_needed | default(true)
+
+    - name: Show that the plan is to finish an earlier switchover
+      ansible.builtin.debug:
+        msg: "An earlier switchover has made {{ cluster.primary }} primary. This run would finish it, and start no other one"
+      when: ansible_check_mode and earlier is changed
+
+    - name: End that plan here
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode and earlier is changed
 
     - name: Switch over unless an earlier run has already switched over
       when: earlier is not changed

@@ -18,14 +18,9 @@
 
 # A new observer gets the record here.
 - name: commits_confirmed | Record on the observers whether the primary commits without a standby
-  fraiseql.resilience.owned_files:
-    files:
-      - "{{ {'dest': '/var/lib/fraiseql-resilience/unconfirmed'} | combine(record) }}"
+  ansible.builtin.import_tasks: commits_recorded.yml
   vars:
-    record: "{{ {'content': cluster.primary | b64encode} if commit_wait.unconfirmed else {'state': 'absent'} }}"
-  delegate_to: "{{ item }}"
-  loop: "{{ observers }}"
-  ignore_unreachable: "{{ item != inventory_hostname }}"
+    alone: "{{ cluster.primary if commit_wait.unconfirmed else '' }}"
 
 - name: commits_confirmed | Read whether commits are protected
   fraiseql.resilience.cluster_info:

@@ -49,14 +49,15 @@
   vars:
     outage_expected: true
     failures_allowed: true
-    # Without the members of a lost region, redundancy is not back.
-    required_phases: &phases "{{ ['t4', 't10', 't11'] if restore.given_up else ['t4', 't9', 't10', 't11'] }}"
+    # Without the members of a lost region, or those that left the inventory, redundancy is not back.
+    required_phases: &phases "{{ ['t4', 't10', 't11'] if absent else ['t4', 't9', 't10', 't11'] }}"
     # A restore to the newest state must lose nothing.
     cut: >-
       {{ {'lsn': recovery.ended_at.lsn, 'timeline': recovery.ended_at.parent, 'inclusive': not restore.exclusive | bool,
           'new_timeline': recovery.timeline} if restore.type != 'default' else '' }}
     more_checks: "{{ promise_kept.checks }}"
-    not_tested: "{{ ['Whether the restored data are the ones that their owner needs'] + promised.notes }}"
+    not_tested: "{{ ['Whether the restored data are the ones that their owner needs'] + promised.notes + left }}"
+    left: &left "{{ absent | map('regex_replace', '$', ', which was not restored. The playbook site or rejoin completes the cluster') }}"
 
 - name: restore_judged | Check that clients can write again after the restore
   ansible.builtin.include_tasks: service_proven.yml
@@ -66,4 +67,5 @@
     more_checks: "{{ promise_kept.checks }}"
     not_tested: >-
       {{ ['The outage before this run, and commits that were acknowledged before it',
-          'Whether the restored data are the ones that their owner needs'] + promised.notes }}
+          'Whether the restored data are the ones that their owner needs'] + promised.notes + left }}
+    left: *left

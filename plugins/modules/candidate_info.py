@@ -151,6 +151,10 @@ loses_seconds:
   returned: success
   type: float
   sample: 0.0
+furthest_lsn:
+  description: The end of the longest WAL of the members that were compared.
+  returned: success
+  type: str
 held_by:
   description: The member with more WAL than the candidate; null if there is none.
   returned: success

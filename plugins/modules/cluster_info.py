@@ -115,6 +115,10 @@ unconfirmed:
   description: The member that may commit without its synchronous standbys, by the observer's record; null if none may.
   returned: success
   type: str
+confirmed_timeline:
+  description: The newest timeline on which, by the observer's record, no member may; null if there is no such record.
+  returned: success
+  type: int
 after_failover:
   description: >-
     For each standby that a failover would prefer, whether a synchronous standby would be left for it (V(confirmed)) or
@@ -164,7 +168,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import (
     longer,
     read_descriptor,
-    recorded_unconfirmed,
+    recorded_commits,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
@@ -218,7 +222,7 @@ def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
             result = state_facts.as_result(facts, members, engine, params["tolerated"], params["counted"])
             left = max((deadlines[option].left() for option in awaited(result)), default=0)
             if not left:
-                return {**result, "unconfirmed": recorded_unconfirmed()}
+                return {**result, **recorded_commits()}
             wait.tell("; ".join(hazard["detail"] for hazard in result["hazards"]))
             timeout = min(longer(timeout, members), max(timeout, left))
             time.sleep(min(INTERVAL, left))

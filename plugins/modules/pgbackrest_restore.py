@@ -68,8 +68,15 @@ options:
   keep:
     description: >-
       Whether to keep the present data directory. It is renamed to the same path with C(.kept-) and the time at the end.
+      The files of a tablespace move into a folder of that ending, inside the tablespace's directory.
     type: bool
     default: true
+  tablespaces:
+    description: >-
+      Directories of tablespaces that the WAL may create, in addition to those of the backup and of the present data.
+    type: list
+    elements: path
+    default: []
   reuse:
     description:
       - Whether to copy relations that did not change since the backup from the kept data, instead of fetching them.
@@ -116,6 +123,10 @@ set:
     Label of the backup in O(set), else of the newest backup. For an older target, pgBackRest chooses an older backup.
   returned: for restored
   type: str
+version:
+  description: PostgreSQL's major version in that repository.
+  returned: for restored
+  type: str
 started:
   description: When that backup began, in seconds since 1970.
   returned: for restored
@@ -133,6 +144,16 @@ wal_directory:
     The directory that C(pg_wal) links to, before and after the restore. None if WAL goes into the data directory.
   returned: for restored
   type: str
+tablespaces:
+  description: The directory of each tablespace that the restore may need.
+  returned: for restored
+  type: list
+  elements: str
+backed_up_tablespaces:
+  description: The directories of RV(tablespaces) that the backup is known to contain.
+  returned: for restored
+  type: list
+  elements: str
 keeps:
   description: Whether this run keeps the old data directory.
   returned: for restored
@@ -172,7 +193,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
-REQUEST = ("type", "target", "exclusive", "timeline", "repo", "set", "delta", "keep", "reuse")
+REQUEST = ("type", "target", "exclusive", "timeline", "repo", "set", "delta", "keep", "reuse", "tablespaces")
 
 
 def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
@@ -207,6 +228,7 @@ def main() -> None:
             "set": {"type": "str"},
             "delta": {"type": "bool", "default": False},
             "keep": {"type": "bool", "default": True},
+            "tablespaces": {"type": "list", "elements": "path", "default": []},
             "reuse": {"type": "bool", "default": True},
             "timeout": {"type": "float", "default": 86400},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},

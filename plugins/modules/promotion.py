@@ -45,6 +45,11 @@ options:
   require_lsn:
     description: WAL position (LSN) that the standby must have replayed before the promotion, for O(state=promoted).
     type: str
+  surpass_lsn:
+    description: >-
+      The end of the WAL that any standby has received, for O(state=promoted). If it is inside an incomplete record,
+      that standby only streams again after the new primary has written beyond it. The module then switches segments.
+    type: str
   received_wal:
     description:
       - Return value C(packed) of M(fraiseql.resilience.received_wal), for O(state=promoted).
@@ -128,6 +133,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         promoted = promotion.promote(member, lsn, given["timeout"], check_mode=check_mode, run=run)
         if given["accepted_loss"] and not check_mode:
             history_facts.accept_loss(promoted["timeline"], given["accepted_loss"])
+        if given.get("surpass_lsn") and not check_mode:
+            promotion.surpass(member, given["surpass_lsn"], run=run)
         return promoted
     if state == "disarmed":
         active = armed.is_active(armed.PROMOTION, run=run)
@@ -149,6 +156,7 @@ def main() -> None:
             "token": {"type": "str", "no_log": False},
             "deadline": {"type": "float", "default": 60},
             "require_lsn": {"type": "str"},
+            "surpass_lsn": {"type": "str"},
             "received_wal": {"type": "str", "no_log": True},
             "accepted_loss": {"type": "str"},
             "timeout": {"type": "float", "default": 60},

@@ -53,6 +53,20 @@ try:
 except psycopg2.OperationalError:
     time.sleep(300)
 """
+#: Stops the writers of WAL when the next three segments are full of one record.
+INSIDE_A_RECORD = """
+import os, psycopg2, signal, time
+cursor = psycopg2.connect(dbname="postgres").cursor()
+cursor.execute("SELECT setting || '/pg_wal/' || pg_walfile_name(pg_current_wal_lsn() + 5e7), pid, pg_backend_pid()"
+    " FROM pg_settings, pg_stat_activity WHERE name = 'data_directory' AND backend_type = 'walwriter'")
+segment, *writers = cursor.fetchone()
+if os.fork():
+    cursor.execute("SELECT pg_logical_emit_message(true, 'test', repeat('x', 300000000))")
+while not os.path.exists(segment):
+    time.sleep(0.002)
+for pid in writers:
+    os.kill(pid, signal.SIGSTOP)
+"""
 
 
 def gateway(lab: Lab) -> dict[str, t.Any]:
@@ -179,6 +193,34 @@ def test_no_quorum_fences_a_primary_that_may_commit_alone(fresh_lab: Lab, tmp_pa
         played = lab.play(*asked)
         lab.said("observer", f"rm {RECORD}")
     assert played.rc != 0 and f"{primary} is not fenced" in played.said, played.said
+
+
+def test_no_quorum_fences_a_primary_whose_promotion_the_observer_missed(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    assert lab.play("switchover", tmp_path, seconds=SECONDS).rc == 0
+    primary, record = lab.primary, Path(RECORD).with_name("confirmed-timeline")
+    asked = ("failover", tmp_path, "--check", "-e", json.dumps({"resilience_fence_agent": {}}))
+    with lab.frozen(primary):
+        assert "none of them can still confirm it" in lab.play(*asked).said
+        lab.said("observer", f"echo 1 >{record}")
+        played = lab.play(*asked)
+    assert played.rc != 0 and f"{primary} is not fenced" in played.said, played.said
+
+
+def test_standbys_follow_after_a_crash_inside_a_long_record(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, old = fresh_lab, fresh_lab.primary
+    lab.said(old, "systemd-run --collect --uid=postgres python3 -c %s", INSIDE_A_RECORD)
+    incomplete = "SELECT pg_last_wal_receive_lsn() - pg_last_wal_replay_lsn() > 2 ^ 25"
+    assert eventually(lambda: lab.value("pg-b1", incomplete) == "t", seconds=120)
+    podman(lab, old, "kill")
+    assert lab.value("pg-b1", incomplete) == "t"
+    # Without help, the primary would need a minute for each segment.
+    played = lab.play("failover", tmp_path, seconds=SECONDS, redundancy_timeout_seconds=50)
+    assert played.rc == 0, played.said
+    podman(lab, old, "start")
+    assert eventually(lambda: lab.answers(old), seconds=120)
+    played = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert played.rc == 0, played.said
 
 
 @pytest.mark.reported("ha-10")

@@ -119,3 +119,25 @@ def test_site_creates_no_cluster_beside_the_backups_of_the_object_store(fresh_la
     silent = lab.play("site", tmp_path, seconds=SECONDS)
     assert "it is unknown whether it has backups" in silent.said, silent.said[-4000:]
     assert [lab.said(member, "find /var/lib/postgresql -name pg_control") for member in lab.members] == ["", "", ""]
+
+
+def test_a_restore_checks_and_keeps_the_directories_of_tablespaces(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, primary, made = fresh_lab, fresh_lab.primary, "install -d -o postgres -m 700 /srv/space"
+    for member in lab.members:
+        lab.said(member, made)
+    lab.sql(primary, "CREATE TABLESPACE space LOCATION '/srv/space'")
+    lab.sql(primary, "CREATE TABLE notes (id serial, note text) TABLESPACE space")
+    target = json.dumps({"resilience_restore_target": noted(lab, "early")})
+    noted(lab, "late")
+    assert everywhere(lab, "early late")
+    lab.said("pg-b1", "systemctl stop 'postgresql@*'; rm -r /srv/space")
+
+    refused = lab.play("restore", tmp_path, "-e", target, restore_type="time", seconds=SECONDS)
+    assert refused.rc != 0 and "cannot use /srv/space" in refused.said, refused.said
+    assert lab.value(primary, NOTES) == "early late"
+    lab.said("pg-b1", made)
+    passed(lab, "restore", tmp_path, "-e", target, restore_type="time")
+    assert everywhere(lab, "early")
+    assert "kept-" in lab.said(primary, "ls /srv/space")
+    passed(lab, "restore_commit", tmp_path)
+    assert "kept-" not in lab.said(primary, "ls /srv/space")

@@ -290,6 +290,8 @@ def test_the_next_run_finishes_a_killed_switchover(pair: Pair, bench: Bench, pla
         run.process.kill()
         run.process.wait()
         witness.await_acks(20, since=time.monotonic())
+    assert "This run would finish it" in lab.play("switchover", tmp_path, "--check").said
+    assert f"pg-b1 replaces {pair.new}" in lab.play("switchover", tmp_path, "--check", candidate="pg-b1").said
     played = lab.play(playbook, tmp_path, seconds=600)
     assert played.rc == 0, played.said[-4000:]
     assert lab.primary == pair.new

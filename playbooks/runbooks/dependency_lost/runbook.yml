@@ -65,7 +65,7 @@ steps:
   - id: called
     type: manual
     title: Call the operator of the external service
-    text: Report the error, and since when it occurs. Do not restart the application, because it may not start without the service.
+    text: Report the error, and since when it occurs. Do not restart the application, because it might not start without the service.
     phase: investigation
     seconds: 240
     destructive: none

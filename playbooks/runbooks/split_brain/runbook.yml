@@ -153,7 +153,7 @@ steps:
       alone has are kept. If no other standby can confirm commits, the run stops and says what is possible. With several gateways only
       clients of the first one wait; the run asks for the reason why transactions of the others may fail (resilience_accept_unheld). By
       hand, the first two blocks prepare both members for five minutes. The third one holds the clients and moves the primary. The old
-      primary may not start before the archive has the newer timeline. If a block fails, stop. If the old primary still accepts writes,
+      primary might fail to start before the archive has the newer timeline. If a block fails, stop. If the old primary still accepts writes,
       run sudo systemctl stop resilience-promotion on the standby. Otherwise, the standby promotes itself if the old primary stops or
       restarts within ten minutes.
     phase: aftercare

@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
-import json
 import os
 import re
 import shutil
@@ -141,13 +140,6 @@ class Scratch:
         # A replayed CREATE TABLESPACE would link the copy to the files of another server. Now it ends the recovery.
         (self.folder / TABLESPACE_LINKS).chmod(0o500)
         return done.seconds
-
-
-def details(client: Client, repo: int, label: str) -> dict[str, t.Any]:
-    """What pgBackRest knows about one backup, with its databases and tablespaces."""
-    told = json.loads(client.call(f"--repo={repo}", f"--set={label}", "info", "--output=json").stdout)
-    [backup] = [one for stanza in told for one in stanza["backup"] if one["label"] == label]
-    return dict(backup)
 
 
 def demand_room(place: Place, request: Request, variable: str = "resilience_verify_host") -> dict[str, int]:

@@ -82,14 +82,16 @@ def stuck(cluster: Facts) -> bool:
     return names == quorum_rules.ANY_STANDBY and all(one["region"] != primary["region"] for one in others)
 
 
-def may_commit_alone(cluster: Facts, name: str) -> bool:
+def may_commit_alone(cluster: Facts, name: str, timeline: int) -> bool:
     """Whether the lost primary ``name`` may have been allowed to commit without a synchronous standby.
 
-    The playbooks record this on the observers. A person, or the playbook site with another resilience_protection,
-    leaves no record, but changes the standbys, too.
+    The playbooks record this on the observers, for each timeline that a recovery can have begun. A person, or the
+    playbook site with another resilience_protection, leaves no record, but changes the standbys, too.
     """
     region = next(one["region"] for one in cluster["members"] if one["name"] == name)
-    return cluster["unconfirmed"] == name or any(
+    if cluster["unconfirmed"] == name or timeline not in (1, cluster["confirmed_timeline"]):
+        return True
+    return any(
         one["weakened"] or (one["region"] == region and not one["synchronous_standby_names"] and not one["unconfirmed"])
         for one in _standbys(cluster)
     )
@@ -117,11 +119,11 @@ def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
 def in_failover(cluster: Facts, plan: Facts, protection: str) -> dict[str, t.Any]:
     """The plan of a failover, with what commits waited for on the lost members, and will wait for on the candidate."""
     outlook = after_promotion(cluster, plan["candidate"]).under(protection)
-    lost = [{**one, "unconfirmed": may_commit_alone(cluster, one["name"])} for one in plan["lost"]]
+    lost = [{**one, "unconfirmed": may_commit_alone(cluster, one["name"], plan["timeline"])} for one in plan["lost"]]
     risks = [
-        f"{one['name']} committed without a synchronous standby, so {outlook.member} may lack acknowledged commits"
+        f"commits on {one['name']} may not have waited for a standby, so {outlook.member} may lack acknowledged commits"
         for one in lost
-        if one["name"] == cluster["unconfirmed"]
+        if plan["old_primary"] and (one["unconfirmed"] or protection == "async")
     ]
     return {
         **plan,

@@ -30,6 +30,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 DESCRIPTOR = "/etc/fraiseql-resilience/observer.json"
 #: On an observer: the name of the member that may commit without its synchronous standbys.
 UNCONFIRMED = Path("/var/lib/fraiseql-resilience/unconfirmed")
+#: Beside it: the newest timeline on which this observer knows that no member does.
+CONFIRMED = UNCONFIRMED.with_name("confirmed-timeline")
 
 #: The usual port of SSH. It is tried in addition to the inventory's port, which may belong to another address, such as
 #: that of a router in front of the hosts.
@@ -128,9 +130,10 @@ def read_descriptor(path: str) -> dict[str, t.Any]:
     return facts
 
 
-def recorded_unconfirmed() -> str | None:
-    """The member in :data:`UNCONFIRMED`, if there is one."""
-    return (owned_files.read(UNCONFIRMED) or "").strip() or None
+def recorded_commits() -> dict[str, t.Any]:
+    """The content of :data:`UNCONFIRMED` and :data:`CONFIRMED`. The keys are those of the module cluster_info."""
+    member, timeline = ((owned_files.read(file) or "").strip() for file in (UNCONFIRMED, CONFIRMED))
+    return {"unconfirmed": member or None, "confirmed_timeline": int(timeline) if timeline.isdecimal() else None}
 
 
 def longer(timeout: float, members: t.Sequence[Member]) -> float:

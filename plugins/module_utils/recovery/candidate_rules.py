@@ -17,7 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.servin
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import replay_behind
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 
 #: A member as the module cluster_info returns it.
 Seen = t.Mapping[str, t.Any]
@@ -57,7 +57,11 @@ class Plan:
     def as_dict(self) -> dict[str, t.Any]:
         consumers = f"Consumers of logical replication: {self.slots_lost}"
         notes = [f"Announced in the plan: {note}" for note in self.notes]
-        return {**self.__dict__, "not_tested": ([consumers] if self.slots_lost else []) + notes}
+        return {
+            **self.__dict__,
+            "furthest_lsn": lsn_text(lsn_number(self.candidate_lsn) + self.loses_bytes),
+            "not_tested": ([consumers] if self.slots_lost else []) + notes,
+        }
 
     def __str__(self) -> str:
         """The plan with its numbers, as a text for people."""
@@ -73,7 +77,7 @@ class Plan:
         if self.lost_region is not None:
             return f"{held}; transactions committed after {_newest(self.loses_seconds)} are lost"
         if not self.loses_bytes:
-            return f"{held}, and no other member holds more"
+            return f"{held}, and no other standby is known to hold more"
         worth = "" if self.loses_seconds is None else f" (transactions of {self.loses_seconds:.0f} s)"
         return f"{held}; {self.held_by} has {self.loses_bytes} bytes more{worth}, to be copied from there if possible"
 
@@ -233,6 +237,7 @@ def failover(
     newest = max((member["timeline"] for member in able), default=0)
     rejected = {member["name"]: reason for member in others if (reason := _cannot_inherit(member, newest))}
     plan = _with_loss(_choose(gone, others, rejected, wanted, serving), others)
+    plan = replace(plan, notes=[*plan.notes, *_unread(plan, others)])
     if not accept_loss:
         _demand_newest(plan, members)
     if lost_region is not None:
@@ -262,7 +267,7 @@ def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dic
         if disk is None:
             return member
         if member["standing"] != "standby":
-            return {**member, "timeline": disk["timeline"]}
+            return {**member, "timeline": disk["timeline"], "written_lsn": disk.get("end_lsn")}
         # A standby that replays from the archive may be further than the segments on its disk.
         end = max(member["written_lsn"], disk["end_lsn"] or "0/0", key=lsn_number)
         return {**member, "written_lsn": end, "replays_own_wal": False}
@@ -331,6 +336,13 @@ def _with_loss(plan: Plan, others: list[Seen]) -> Plan:
     own, newest = _named(others, plan.candidate).get("replay_age_seconds"), most.get("replay_age_seconds")
     seconds = None if own is None or newest is None else max(0.0, float(own) - float(newest))
     return replace(plan, loses_bytes=behind, loses_seconds=seconds, held_by=most["name"])
+
+
+def _unread(plan: Plan, others: list[Seen]) -> t.Iterator[str]:
+    """The members that may have more WAL than the plan says."""
+    for one in others:
+        if one["written_lsn"] is None and (one["timeline"] or plan.timeline) >= plan.timeline:
+            yield f"the WAL of {one['name']} could not be read, and is lost if {plan.candidate} lacks it"
 
 
 def _without_region(plan: Plan, region: str, others: list[Seen], accept_loss: str | None) -> Plan:

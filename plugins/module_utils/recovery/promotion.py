@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.blockers import END_BLOCKERS
 
 #: Seconds between two checks of the replay position.
@@ -31,6 +31,8 @@ PROMOTE_SECONDS = 60
 #: Exists on a new primary until its timeline history is archived and a backup is taken. A failover that was killed
 #: before that is continued.
 UNPROTECTED = Path("/var/lib/fraiseql-resilience/unprotected")
+#: PostgreSQL's largest WAL record, in bytes.
+RECORD_BYTES = 2**30
 
 PRIMARY = """
 SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int || ' ' || pg_current_wal_lsn()
@@ -82,6 +84,18 @@ def promote(
         "events": events,
         "clock": monotonic_ns(),
     }
+
+
+def surpass(member: t.Mapping[str, t.Any], lsn: str, *, run: Runner) -> None:
+    """Switch to new WAL segments until the primary has written beyond ``lsn``.
+
+    The old primary may have crashed inside a long record. The new timeline begins before that record, but a standby
+    asks for its rest, and does not stream until the primary has reached that position.
+    """
+    server, wanted = LocalServer.of(member, run), lsn_number(checked_lsn(lsn))
+    while 0 <= wanted - lsn_number(server.value("SELECT pg_current_wal_lsn()")) <= RECORD_BYTES:
+        # An empty segment is not switched.
+        server.value("SELECT pg_logical_emit_message(false, 'resilience', ''), pg_switch_wal()")
 
 
 def create_slots(member: t.Mapping[str, t.Any]) -> str:

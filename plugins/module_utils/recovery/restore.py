@@ -17,6 +17,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import typing as t
 from dataclasses import dataclass, replace
 from datetime import datetime, timezone
@@ -36,6 +37,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     linked_wal,
     received_wal,
     reused_data,
+    tablespaces,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import (
     Backup,
@@ -69,7 +71,10 @@ DISK_BLOCK = 512
 
 @dataclass(frozen=True)
 class Request:
-    """What to restore. If ``repo`` or ``set`` is None, pgBackRest chooses it."""
+    """What to restore. If ``repo`` or ``set`` is None, pgBackRest chooses it.
+
+    ``tablespaces``: directories that the WAL may need, although neither the backup nor the present data name them.
+    """
 
     type: str
     target: str | None = None
@@ -80,6 +85,7 @@ class Request:
     delta: bool = False
     keep: bool = True
     reuse: bool = True
+    tablespaces: t.Sequence[str] = ()
 
     def __post_init__(self) -> None:
         if (self.type in TARGETED) != bool(self.target):
@@ -168,10 +174,9 @@ class Place:
         found = SYSTEM_ID.search(run(argv, timeout=10, check=False).stdout)
         return int(found.group(1)) if found else None
 
-    def tablespaces(self) -> list[str]:
-        """The directories of tablespaces, which are outside the data directory."""
-        links = self.data_dir / "pg_tblspc"
-        return sorted(os.path.realpath(link) for link in links.iterdir()) if links.is_dir() else []
+    def tablespaces(self) -> list[Path]:
+        """The directories of the present data's tablespaces."""
+        return sorted(tablespaces.linked(self.data_dir).values())
 
     def recovers(self) -> bool:
         """Whether a recovery was prepared and has not ended. Then these data come only from the repository."""
@@ -189,16 +194,14 @@ class Place:
         return _tree_bytes(self.data_dir)
 
     def free_bytes(self) -> int:
-        existing = self.data_dir if self.data_dir.exists() else self.data_dir.parent
-        room = os.statvfs(existing)
-        return room.f_bavail * room.f_frsize
+        return shutil.disk_usage(self.data_dir if self.data_dir.exists() else self.data_dir.parent).free
 
 
 def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[str, t.Any]:
     """What the restore would do. Changes nothing.
 
-    :raises RefusedError: the stanza is of another cluster, the disk is too small, the old data cannot be kept, or a
-        linked pg_wal holds other files.
+    :raises RefusedError: the stanza is of another cluster, the disk is too small, the old data cannot be kept, a
+        tablespace has no directory, or a linked pg_wal holds other files.
     :raises UnknownError: the repository cannot be read, or the present data do not name their cluster.
     """
     stanza = client.info(request.repo)
@@ -210,21 +213,31 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
     wal = place.wal_directory(state)
     if wal:
         linked_wal.demand_only_wal(wal, place.os_user)
+    backed_up = [Path(one["destination"]) for one in client.details(repo, backup.label).get("tablespace") or []]
+    needed = sorted({*map(Path.resolve, backed_up), *place.tablespaces(), *map(Path, request.tablespaces)})
+    tablespaces.demand_usable(needed, place.os_user)
     keeps = request.keep and _has_old_data(place, state, wal)
     if keeps:
         _demand_keepable(place)
-        _demand_room(place, backup, more=_tree_bytes(wal) if wal else 0)
+        elsewhere = _demand_room_elsewhere(place)
+        _demand_room(int(backup.size * ROOM) - elsewhere + (_tree_bytes(wal) if wal else 0), place.free_bytes())
     elif not place.whole():
-        _demand_room(place, backup, there=place.used_bytes())
+        # The files of an interrupted run are replaced. A backup does not tell how much of it goes to other disks.
+        free = place.free_bytes() + sum(shutil.disk_usage(one).free for one in _elsewhere(place, needed))
+        _demand_room(int(backup.size * ROOM) - place.used_bytes() - sum(map(_tablespace_bytes, needed)), free)
     return {
         "argv": client.argv(*_link_options(wal), *request.options(client), "restore"),
         "wal_directory": str(wal) if wal else None,
         "repo": repo,
+        "version": getattr(stanza.present(repo), "version", None),
         "set": request.set or backup.label,
         "started": backup.started,
         "size": backup.size,
         "free": place.free_bytes(),
         "keeps": keeps,
+        "tablespaces": list(map(str, needed)),
+        # For a target without a backup's label, pgBackRest may choose an older backup.
+        "backed_up_tablespaces": [str(one.resolve()) for one in backed_up if request.set or not request.target],
     }
 
 
@@ -244,7 +257,8 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
     if request.type == "standby":
         request = replace(request, repo=planned["repo"])
     state = read_state()
-    aside = f"{place.data_dir}.kept-{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}" if planned["keeps"] else None
+    stamp = f"kept-{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}"
+    aside = f"{place.data_dir}.{stamp}" if planned["keeps"] else None
     kept = aside or (state.get("kept") if _taken_up(place, state) else None)
     wal = planned["wal_directory"]
     if wal:
@@ -255,6 +269,7 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
             place.data_dir.rename(aside)
     owned_files.make_directory(place.data_dir, place.os_user, 0o700)
     place.forget_killed()
+    _vacate_tablespaces(place, planned, Path(kept) if kept else None, stamp)
     if wal and not place.whole():
         linked_wal.vacate(Path(wal), Path(kept) if kept else None, place.os_user, timeout, run)
     reused = 0
@@ -278,6 +293,18 @@ def restore(place: Place, request: Request, client: Client, timeout: float, run:
         received_wal.forget_demand()
     write_state({"state": "restored", "kept": kept, "options": request.options(client)})
     return {**planned, "kept": kept, "reused": reused, "seconds": round(done.seconds, 3)}
+
+
+def _vacate_tablespaces(place: Place, planned: t.Mapping[str, t.Any], kept: Path | None, stamp: str) -> None:
+    """Leave only the files that pgBackRest compares with the backup. Files of unknown data are never deleted."""
+    version, own = planned["version"], place.tablespaces()
+    if kept:
+        tablespaces.keep(kept, version, place.os_user)
+    for directory in map(Path, planned["tablespaces"]):
+        if directory not in own:
+            tablespaces.vacate(directory, version, place.os_user, stamp)
+        elif str(directory) not in planned["backed_up_tablespaces"]:
+            tablespaces.vacate(directory, version, place.os_user, None)
 
 
 def forget_overrides(data_dir: Path, adopted: Path = ADOPTED) -> None:
@@ -310,6 +337,7 @@ def commit(place: Place, *, check_mode: bool) -> list[str]:
         kept = sorted(path for path in found if path.is_dir() and not path.is_symlink())
     if not check_mode:
         for path in kept:
+            tablespaces.remove_kept(path, place.os_user)
             owned_files.remove_tree(path)
     return list(map(str, kept))
 
@@ -339,8 +367,8 @@ def _demand_keepable(place: Place) -> None:
         why = f"{place.data_dir} is a link to {place.data_dir.resolve()}"
     elif os.path.ismount(place.data_dir):
         why = f"{place.data_dir} is a mount point"
-    elif tablespaces := place.tablespaces():
-        why = f"there are tablespaces: {', '.join(tablespaces)}"
+    elif inside := [one for one in place.tablespaces() if one.is_relative_to(place.data_dir.resolve())]:
+        why = f"it contains the tablespace {inside[0]}"
     if why:
         raise RefusedError(
             "the old data directory cannot be renamed to keep it, so a restore would overwrite it",
@@ -392,6 +420,10 @@ def _tree_bytes(directory: Path) -> int:
     )
 
 
+def _tablespace_bytes(directory: Path) -> int:
+    return sum(map(_tree_bytes, directory.glob("PG_*")))
+
+
 def _link_options(wal: Path | str | None) -> list[str]:
     return [f"--link-map=pg_wal={wal}"] if wal else []
 
@@ -403,17 +435,26 @@ def _disk_bytes(path: Path) -> int:
         return 0
 
 
-def _demand_room(place: Place, backup: Backup, *, there: int = 0, more: int = 0) -> None:
-    """Check that the disk has room for the new data.
+def _elsewhere(place: Place, directories: t.Iterable[Path]) -> list[Path]:
+    """The directories that exist on another file system than the data directory."""
+    device = (place.data_dir if place.data_dir.exists() else place.data_dir.parent).stat().st_dev
+    return [one for one in directories if one.exists() and one.stat().st_dev != device]
 
-    :param there: bytes of present data that the new data replace, such as those of an interrupted run.
-    :param more: bytes of old WAL that move to this disk.
-    """
-    needed, free = max(0, int(backup.size * ROOM) + more - there), place.free_bytes()
+
+def _demand_room_elsewhere(place: Place) -> int:
+    """Check that other disks have room for a second copy of their tablespaces. Returns the bytes of these."""
+    sizes = {one: _tablespace_bytes(one) for one in _elsewhere(place, place.tablespaces())}
+    for directory in sizes:
+        needed = sum(size for one, size in sizes.items() if one.stat().st_dev == directory.stat().st_dev)
+        _demand_room(int(needed * ROOM), shutil.disk_usage(directory).free, f" for {directory}")
+    return sum(sizes.values())
+
+
+def _demand_room(needed: int, free: int, where: str = "") -> None:
     if free < needed:
         raise RefusedError(
             "the disk has no room for the restored data beside the old data",
-            given=f"{free // 2**20} MB free",
+            given=f"{free // 2**20} MB free{where}",
             possible=f"{needed // 2**20} MB or more",
             next_step="free disk space, then run the same command again; or, if the old data are not needed, run it"
             " with resilience_restore_keep=false and resilience_rejoin_keep=false",

@@ -8,7 +8,6 @@ Sources: ``pgbackrest repo-ls`` and ``repo-get`` (decrypts, does not decompress)
 
 from __future__ import annotations
 
-import itertools
 import re
 import tempfile
 import typing as t
@@ -18,7 +17,7 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client, Stanza
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import (
@@ -65,9 +64,16 @@ class ArchivedWal:
         return self._ends[timeline]
 
     def places(self, target: Target, segments: t.Iterable[tuple[int, int]]) -> t.Iterator[tuple[int, int]]:
+        """:raises UnknownError: the time is over. The segments that were not read may hold the target, too."""
         deadline = Deadline(SEARCH_SECONDS)
         with Wait(SEARCH_SECONDS) as wait:
-            for timeline, segment in itertools.takewhile(lambda _one: not deadline.expired(), segments):
+            for timeline, segment in segments:
+                if deadline.expired():
+                    raise UnknownError(
+                        f"the WAL was searched for {SEARCH_SECONDS:g} s, and it is still unknown where {target} is",
+                        next_step="restore to a time or an LSN, or set resilience_restore_set to the newest backup from"
+                        " before the target. If the target is on another timeline, set resilience_restore_timeline",
+                    )
                 wait.tell(f"until {target} is found in the WAL; now at {self._chain.name(timeline, segment)}")
                 text = self._dump(timeline, segment, "XLOG" if target.type == "name" else "Transaction")
                 yield from ((timeline, lsn) for lsn in stops(text, target))

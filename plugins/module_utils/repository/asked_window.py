@@ -236,7 +236,7 @@ def _advice(wanted: window_rules.Target, reading: Reading, only: int | None) -> 
         others = [repo for repo in reading.stanzas if repo != only and repo not in reading.unread]
         return "run the same command again without resilience_restore_repo" if others else "repair a repository"
     if wanted.type in window_rules.INSIDE_WAL:
-        return "correct the target. If it is in older WAL, set resilience_restore_set to a backup from before it"
+        return "correct the target, or choose another timeline or repository"
     return "choose a target inside the recovery window, or another timeline or repository"
 
 

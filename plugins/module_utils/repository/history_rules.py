@@ -132,7 +132,7 @@ def _searched(target: Target, timeline: int, held: Holdings, wal: Wal) -> Answer
             found.setdefault((chain.writer(source, lsn), lsn), number)
             break
     if not found:
-        return Answer(False, f"{target} was not found in the newest WAL of repository {chain.repo}")
+        return Answer(False, f"{target} was not found in the WAL of repository {chain.repo}")
     _demand_one(target, timeline, list(found.values()))
     [((_writer, lsn), number)] = found.items()
     answer = _along(Target("lsn", lsn_text(lsn)), number, held, wal)

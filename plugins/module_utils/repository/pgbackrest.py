@@ -283,6 +283,11 @@ class Client:
         only = [] if repo is None else [f"--repo={repo}"]
         return parse_info(self.call(*only, "info", "--output=json").stdout, self.stanza)
 
+    def details(self, repo: int, label: str) -> dict[str, t.Any]:
+        """What pgBackRest knows about one backup, with its databases and tablespaces."""
+        told = json.loads(self.call(f"--repo={repo}", f"--set={label}", "info", "--output=json").stdout)
+        return next(dict(one) for stanza in told for one in stanza["backup"] if one["label"] == label)
+
     def files(self, repo: int, folder: str, *, recurse: bool = True) -> dict[str, File | None]:
         """List the files below a folder of a repository, by relative path. Directories have the value None."""
         arguments = [f"--repo={repo}", "repo-ls", "--output=json", folder]

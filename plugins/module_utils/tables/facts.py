@@ -92,7 +92,8 @@ _COLUMNS = """
 SELECT json_agg(json_build_object('name', attname, 'type', format_type(atttypid, atttypmod),
          'required', attnotnull AND NOT EXISTS (
             SELECT FROM pg_constraint WHERE conrelid = attrelid AND contype = 'n' AND conkey = ARRAY[attnum]),
-         'object', 'oid'::regtype IN (atttypid, typbasetype),
+         'object', 'oid'::regtype IN (
+            atttypid, typbasetype, typelem, (SELECT e.typbasetype FROM pg_type e WHERE e.oid = pg_type.typelem)),
          'identity', attidentity, 'generated', attgenerated, 'default', pg_get_expr(adbin, adrelid),
          'settings', array_remove(ARRAY[
             'SET STORAGE ' || CASE nullif(attstorage, typstorage)

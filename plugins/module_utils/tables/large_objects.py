@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import literal
@@ -59,8 +60,9 @@ def referred(server: LocalServer, database: str, table: Definition, timeout: flo
         return {"oids": [], "bytes": 0, "others": 0}
     argv = [*server.reader().psql(database), "-v", "ON_ERROR_STOP=1"]
     argv += [f"--command={one}" for one in creation_sql.rows_out({**table, "columns": columns})]
-    values = server.run(argv, timeout=timeout, user=server.os_user).stdout.split()
-    oids = json.dumps(sorted({int(one) for one in values if one.isdigit()}))
+    values = server.run(argv, timeout=timeout, user=server.os_user).stdout
+    # The bounds of an array, such as [0:9], are no values.
+    oids = json.dumps(sorted(set(map(int, re.findall(r"(?<![\[:\d-])\d+", values)))))
     found: dict[str, t.Any] = facts.ask(
         server, database, OWNED.format(owner=literal(table["owner"]), oids=oids), timeout
     )

@@ -70,5 +70,5 @@ def request(point: Point, client: Client, database: str | None = None) -> tuple[
 
 def _databases(point: Point, client: Client, database: str) -> tuple[str, ...]:
     """The only database to restore. Empty, for all, if it is newer than the backup: then WAL creates it."""
-    known = [one["name"] for one in scratch.details(client, point.repo, point.set).get("database-ref") or []]
+    known = [one["name"] for one in client.details(point.repo, point.set).get("database-ref") or []]
     return (database,) if database in known else ()

@@ -19,7 +19,8 @@ LISTED = 10
 BEGIN = "-- Copy only the part that you need. If psql reads the whole text, it stops here.\n\\quit\n"
 ALWAYS = (
     "After a swap, foreign keys are NOT VALID, and the table is in the default tablespace. A table that still exists"
-    " keeps its current privileges, triggers, policies and comments."
+    " keeps its current privileges, triggers, policies and comments. Large objects are restored only for columns of"
+    " type oid or lo, and arrays of these."
 )
 
 

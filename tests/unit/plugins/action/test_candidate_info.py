@@ -36,7 +36,7 @@ def decide(
 ) -> dict[str, t.Any]:
     primaries = [one["name"] for one in members if one["standing"] == "primary"]
     cluster = {"members": list(members), "primary": primaries[0] if len(primaries) == 1 else None}
-    cluster |= {"patroni": None, "receivers": [], "unconfirmed": None}
+    cluster |= {"patroni": None, "receivers": [], "unconfirmed": None, "confirmed_timeline": 3}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
     given["protection"] = "sync"
     given |= {"serving": [], "held": [], "accept_lacking": None, **more}
@@ -62,7 +62,7 @@ def test_a_failover_is_planned(monkeypatch: pytest.MonkeyPatch) -> None:
     lost = member("pg-a1", "unseen", ssh_answers=False, system_id=None)
     result = decide(monkeypatch, "failover", lost, A2)
     assert result["msg"] == (
-        "pg-a2 replaces pg-a1; it holds WAL up to 0/5000148 on timeline 3, and no other member holds more;"
+        "pg-a2 replaces pg-a1; it holds WAL up to 0/5000148 on timeline 3, and no other standby is known to hold more;"
         " afterwards, pg-a2 commits without a synchronous standby until the playbook rejoin brings one back"
     )
     assert result["lost"] == [{"name": "pg-a1", "standing": "unseen", "ssh_answers": False, "unconfirmed": False}]
@@ -107,3 +107,19 @@ def test_a_stopped_member_of_an_earlier_timeline_has_confirmed_nothing(
     gone = [member(name, "refused", written_lsn=None, timeline=None) for name in ("pg-a1", "pg-a2")]
     held = [{"item": "pg-a2", "timeline": timeline}]
     assert decide(monkeypatch, "failover", *gone, B1, lost="pg-a1", held=held).get("failed", False) == refused
+
+
+@pytest.mark.parametrize(("stopped", "protection"), [("pg-b1", "sync"), ("pg-a3", "async")])
+def test_the_loss_includes_the_wal_of_a_stopped_member(
+    monkeypatch: pytest.MonkeyPatch, stopped: str, protection: str
+) -> None:
+    gone = [member(name, "refused", written_lsn=None, timeline=None) for name in ("pg-a1", stopped)]
+    given = {"lost": "pg-a1", "protection": protection, "rpo_seconds": 300}
+    unread = decide(monkeypatch, "failover", *gone, A2, **given)
+    assert any(f"the WAL of {stopped} could not be read" in one for one in unread["not_tested"])
+    assert ("may lack acknowledged commits" in unread["msg"]) == (protection == "async")
+
+    given["held"] = [{"item": stopped, "timeline": 3, "end_lsn": "0/5000248"}]
+    assert f"{stopped} has 256 more bytes of WAL" in decide(monkeypatch, "failover", *gone, A2, **given)["msg"]
+    accepted = decide(monkeypatch, "failover", *gone, A2, accept_loss="no time", **given)
+    assert (accepted["held_by"], accepted["loses_bytes"], accepted["not_tested"][1:]) == (stopped, 256, [])

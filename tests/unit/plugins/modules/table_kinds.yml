@@ -30,6 +30,8 @@ inheritance: >-
 one_child: CREATE TABLE o (n int); CREATE TABLE t (m int) INHERITS (o); INSERT INTO t VALUES (1, 2)
 large_objects: >-
   CREATE TABLE t AS VALUES (lo_from_bytea(0, repeat('abc', 5000)::bytea)), (lo_create(0)), (lo_from_bytea(0, 'short')), (NULL)
+large_objects_in_array: >-
+  CREATE TABLE t AS SELECT ARRAY[lo_from_bytea(0, 'first'), lo_from_bytea(0, 'second')] AS column1
 row_security: >-
   CREATE TABLE t AS VALUES (1), (2); ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; CREATE POLICY one ON t USING (column1 = 1)
 privileges: CREATE TABLE t AS SELECT 1 AS n; GRANT SELECT, UPDATE (n) ON t TO clerk WITH GRANT OPTION; REVOKE TRUNCATE ON t FROM app

@@ -276,11 +276,11 @@ def test_a_repository_of_another_cluster_is_refused_before_any_change(place: res
 
 
 def with_tablespace(place: restore.Place) -> str:
-    elsewhere = place.data_dir.parent / "fast"
-    elsewhere.mkdir()
+    inside = place.data_dir / "fast"
+    inside.mkdir()
     (place.data_dir / "pg_tblspc").mkdir()
-    (place.data_dir / "pg_tblspc/16400").symlink_to(elsewhere)
-    return f"there are tablespaces: {elsewhere}"
+    (place.data_dir / "pg_tblspc/16400").symlink_to(inside)
+    return f"it contains the tablespace {inside}"
 
 
 def as_link(place: restore.Place) -> str:
@@ -290,7 +290,7 @@ def as_link(place: restore.Place) -> str:
 
 
 @pytest.mark.parametrize("make", [with_tablespace, as_link])
-def test_data_outside_of_the_data_directory_cannot_be_kept_by_renaming(
+def test_data_that_a_new_name_would_break_cannot_be_kept(
     place: restore.Place, make: t.Callable[[restore.Place], str]
 ) -> None:
     run, said = PgBackRest(place.data_dir), make(place)
@@ -404,6 +404,7 @@ def test_check_mode_returns_a_plan(place: restore.Place, monkeypatch: pytest.Mon
     given = {
         "state": "restored", "type": "default", "target": None, "exclusive": False, "timeline": None, "repo": None,
         "set": None, "delta": False, "keep": True, "reuse": True, "timeout": 60.0, "descriptor": "member.json",
+        "tablespaces": [],
     }  # fmt: skip
     result = pgbackrest_restore.act(given, check_mode=True)
     assert result["changed"] is True

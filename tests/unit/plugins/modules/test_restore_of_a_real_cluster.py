@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accoun
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     received_wal,
     replay,
@@ -28,6 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     serving_facts,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import (
+    archive_facts,
     asked_window,
     lost_repository,
     window_rules,
@@ -160,6 +161,14 @@ def test_a_restore_point_that_exists_twice_after_its_backup_is_refused(site: Sit
     label = site.cluster.backup(1, "incr")
     site.cluster.sql(point)
     assert site.window("name", "deploy")["target"]["set"] == label
+
+
+def test_a_search_that_runs_out_of_time_decides_nothing(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    site.cluster.sql("SELECT pg_create_restore_point('deploy')")
+    monkeypatch.setattr(archive_facts, "SEARCH_SECONDS", 0.0)
+    with pytest.raises(UnknownError, match="still unknown where"):
+        site.window("name", "deploy")
+    assert site.window("name", "deploy", set=site.labels[0])["target"]["set"] == site.labels[0]
 
 
 @pytest.mark.reported("restores-3")

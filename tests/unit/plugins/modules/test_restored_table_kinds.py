@@ -30,7 +30,8 @@ SCHEMAS = {f"{kind}_{mistake}": script for kind, script in KINDS.items() for mis
 TABLES = """SELECT oid::regclass FROM pg_class
  WHERE relnamespace = '{}'::regnamespace AND relkind IN ('r', 'p') AND relname ~ '{}' ORDER BY pg_class.oid"""
 OBJECTS_DAMAGED = """SELECT lo_put(column1, 3, 'overwritten') FROM large_objects_deleted.t;
-SELECT lo_unlink(column1) FROM large_objects_dropped.t;"""
+SELECT lo_unlink(column1) FROM large_objects_dropped.t;
+SELECT lo_unlink(unnest(column1)) FROM large_objects_in_array_deleted.t;"""
 
 
 def state(site: Site, schema: str) -> list[str]:
@@ -41,9 +42,8 @@ def state(site: Site, schema: str) -> list[str]:
     text = re.sub(r"^(--|\\(un)?restrict|SELECT pg_catalog.setval).*\n", "", text, flags=re.MULTILINE)
     asked = f"\\pset tuples_only off\n\\d+ {schema}.*\n"
     if schema.startswith("large_objects"):
-        asked += (
-            f"SELECT lomowner, lo_get(oid) FROM {schema}.t JOIN pg_largeobject_metadata ON oid = column1 ORDER BY oid"
-        )
+        objects = "pg_largeobject_metadata ON oid = ANY (ARRAY[]::oid[] || column1)"
+        asked += f"SELECT lomowner, lo_get(oid) FROM {schema}.t JOIN {objects} ORDER BY oid"
     shown = re.sub(r"hash_partition\('\d+'", "hash_partition(", site.ask(asked))
     return sorted(one.strip() for one in text.split(";\n") if "\nINHERITS" not in one) + shown.splitlines()
 

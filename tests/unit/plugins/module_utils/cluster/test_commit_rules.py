@@ -26,13 +26,14 @@ def member(name: str, names: str = "", standing: str = "standby", **more: t.Any)
 
 def cluster(*members: Seen, **more: t.Any) -> Seen:
     primary = next((one["name"] for one in members if one["standing"] == "primary"), None)
-    return {"members": members, "primary": primary, "receivers": [], "patroni": None, "unconfirmed": None, **more}
+    recorded = {"unconfirmed": None, "confirmed_timeline": 2}
+    return {"members": members, "primary": primary, "receivers": [], "patroni": None, **recorded, **more}
 
 
 def plan(candidate: str) -> Seen:
     return {
         "candidate": candidate, "candidate_lsn": "0/100", "timeline": 2, "lost": [{"name": "pg-a1"}], "msg": "",
-        "not_tested": [],
+        "not_tested": [], "old_primary": "pg-a1",
     }  # fmt: skip
 
 
@@ -78,6 +79,9 @@ def test_the_status_shows_the_standbys_that_a_failover_prefers() -> None:
         (cluster(LOST, member("pg-a2", PAIR), unconfirmed="pg-a1"), True),
         (cluster(LOST, member("pg-a2")), True),
         (cluster(LOST, member("pg-b1", weakened={"synchronous_standby_names": ""})), True),
+        # This observer did not answer during the last failover, or is new.
+        (cluster(LOST, member("pg-a2", PAIR), confirmed_timeline=1), True),
+        (cluster(LOST, member("pg-a2", PAIR), confirmed_timeline=None), True),
         # A killed failover has prepared the candidate.
         (cluster(LOST, member("pg-a2", unconfirmed=True), unconfirmed="pg-a2"), False),
     ],
@@ -85,7 +89,7 @@ def test_the_status_shows_the_standbys_that_a_failover_prefers() -> None:
 def test_a_primary_that_may_commit_alone_is_known(seen: Seen, alone: bool) -> None:
     planned = commit_rules.in_failover(seen, plan(seen["members"][1]["name"]), "sync")
     assert planned["lost"] == [{"name": "pg-a1", "unconfirmed": alone}]
-    assert ("may lack acknowledged commits" in planned["msg"]) is (seen["unconfirmed"] == "pg-a1")
+    assert ("may lack acknowledged commits" in planned["msg"]) is alone
 
 
 @pytest.mark.parametrize(
