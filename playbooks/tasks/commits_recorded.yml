@@ -15,3 +15,6 @@
   delegate_to: "{{ item }}"
   loop: "{{ observers }}"
   ignore_unreachable: "{{ item != inventory_hostname }}"
+  register: commits_record
+  # An older record only prevents a fence by quorum, so a full disk must not stop a recovery here.
+  failed_when: commits_record is failed and member | length > 0

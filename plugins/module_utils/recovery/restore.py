@@ -219,12 +219,16 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
     keeps = request.keep and _has_old_data(place, state, wal)
     if keeps:
         _demand_keepable(place)
-        elsewhere = _demand_room_elsewhere(place)
-        _demand_room(int(backup.size * ROOM) - elsewhere + (_tree_bytes(wal) if wal else 0), place.free_bytes())
+        here = backup.size
+        if elsewhere := _demand_room_elsewhere(place):
+            # The tablespaces may have grown since the backup.
+            here = max(backup.size - elsewhere, min(backup.size, place.used_bytes()))
+        _demand_room(int(here * ROOM) + (_tree_bytes(wal) if wal else 0), place.free_bytes())
     elif not place.whole():
         # The files of an interrupted run are replaced. A backup does not tell how much of it goes to other disks.
         free = place.free_bytes() + sum(shutil.disk_usage(one).free for one in _elsewhere(place, needed))
-        _demand_room(int(backup.size * ROOM) - place.used_bytes() - sum(map(_tablespace_bytes, needed)), free)
+        there = place.used_bytes() + sum(map(_tablespace_bytes, place.tablespaces()))
+        _demand_room(int(backup.size * ROOM) - there, free)
     return {
         "argv": client.argv(*_link_options(wal), *request.options(client), "restore"),
         "wal_directory": str(wal) if wal else None,
@@ -304,6 +308,8 @@ def _vacate_tablespaces(place: Place, planned: t.Mapping[str, t.Any], kept: Path
         if directory not in own:
             tablespaces.vacate(directory, version, place.os_user, stamp)
         elif str(directory) not in planned["backed_up_tablespaces"]:
+            # Without this file, the data cannot start while a part is missing.
+            owned_files.remove(place.data_dir / "global" / "pg_control")
             tablespaces.vacate(directory, version, place.os_user, None)
 
 
