@@ -53,11 +53,11 @@ try:
 except psycopg2.OperationalError:
     time.sleep(300)
 """
-#: Stops the writers of WAL when the next three segments are full of one record.
+#: Stops the writers of WAL when the next four segments are full of one record.
 INSIDE_A_RECORD = """
 import os, psycopg2, signal, time
 cursor = psycopg2.connect(dbname="postgres").cursor()
-cursor.execute("SELECT setting || '/pg_wal/' || pg_walfile_name(pg_current_wal_lsn() + 5e7), pid, pg_backend_pid()"
+cursor.execute("SELECT setting || '/pg_wal/' || pg_walfile_name(pg_current_wal_lsn() + 8e7), pid, pg_backend_pid()"
     " FROM pg_settings, pg_stat_activity WHERE name = 'data_directory' AND backend_type = 'walwriter'")
 segment, *writers = cursor.fetchone()
 if os.fork():
