@@ -209,7 +209,8 @@ def test_redundancy_is_back_only_if_every_member_was_seen(
 ) -> None:
     note = {"ansible.builtin.shell": f"echo >> {tmp_path}/marks"}
     hazard = {"code": "member_unseen", "detail": "pg-a2: timeout expired", "playbook": "failover"}
-    commits = {"engine": "manual", "stuck": False, "unconfirmed": None, "members": []}
+    # With Patroni, no record of commits is written.
+    commits = {"engine": "patroni", "stuck": False}
     known = {"cluster": {"verdict": verdict, "primary": primary, "timeline": 3, "hazards": [hazard], **commits}}
     tasks = tasks_of("protected_again.yml", rto_timer=note)[1:]
     tasks[-1]["block"] = [{"name": "archiving", **note}]
