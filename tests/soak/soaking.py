@@ -35,8 +35,6 @@ TABLE, RESTORED = "sales.item", "sales.item_restored"
 ROWS = "SELECT md5(string_agg(one::text, '' ORDER BY id)) FROM {} AS one"
 MISTAKE = f"DELETE FROM {TABLE} WHERE id % 3 = 0"
 PUT_BACK = f"INSERT INTO {TABLE} SELECT id, purchase, day, pieces, price FROM {RESTORED} ON CONFLICT DO NOTHING"
-#: A restore cannot keep the old data of a cluster with a tablespace.
-OVERWRITE = {"restore_keep": "false", "rejoin_keep": "false"}
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
 
@@ -139,7 +137,7 @@ class Round:
                 self._start(self._on_call.follow, command("detect"))
             case "restore":
                 reading = self._soak.readings[max(0, len(self._soak.readings) - 1 - int(step.targets[0]))]
-                asked = {"restore_type": "time", "restore_target": target(reading), **OVERWRITE}
+                asked = {"restore_type": "time", "restore_target": target(reading)}
                 self._start(self._on_call.run, command("restore", **asked))
             case "restore_table":
                 self._start(self._on_call.run, self._restore_table())

@@ -35,7 +35,8 @@ POLL_SECONDS = 0.1
 LEFT_SETTINGS = """
 SELECT string_agg(DISTINCT name, ' ') FROM pg_file_settings
  WHERE sourcefile LIKE '%/postgresql.auto.conf'
-   AND (name IN ('restore_command', 'hot_standby') OR name LIKE 'recovery\\_target%')
+   AND (name IN ('restore_command', 'hot_standby') OR name LIKE 'recovery\\_target%'
+        OR (name, setting) = ('listen_addresses', ''))
 """
 STATE = """
 SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'f'
@@ -107,7 +108,8 @@ def recover(member: Member, *, timeout: float, run: Runner) -> tuple[bool, str |
         await_end(member, timeout=timeout, run=run, log=log)
     except SettingTooLow as error:
         run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
-        _set(member, {"hot_standby": "off"})
+        # A restart follows, so clients must not come back before it.
+        _set(member, {"hot_standby": "off", "listen_addresses": ""})
         log = _log(member, run)
         start(member, run=run)
         await_end(member, timeout=timeout, run=run, log=log)

@@ -213,7 +213,16 @@ def test_wal_of_a_time_with_a_higher_setting_is_replayed(
         site.run(["systemctl", verb, "data"])
     cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
 
+    closed = "SELECT sourcefile LIKE '%.auto.conf' FROM pg_settings WHERE name = 'listen_addresses' AND setting = ''"
+    promoted, last_commit = [], replay.last_commit
+
+    def watched(member: replay.Member, run: command.Runner) -> float | None:
+        promoted.append(cluster.sql(closed))
+        return last_commit(member, run=run)
+
+    monkeypatch.setattr(replay, "last_commit", watched)
     ended = site.recover("time", site.note("low"))
+    assert (promoted, cluster.sql(closed)) == (["t"], "f"), "clients only come back after the restart"
     assert "max_connections = 100 is a lower setting" in ended["low_setting"] and "400" in ended["low_setting"]
     assert site.notes() == "high low"
     assert cluster.sql("SELECT count(*) FROM pg_settings WHERE pending_restart") == "0"
