@@ -156,7 +156,7 @@ def main() -> None:
             "token": {"type": "str", "no_log": False},
             "deadline": {"type": "float", "default": 60},
             "require_lsn": {"type": "str"},
-            "surpass_lsn": {"type": "str"},
+            "surpass_lsn": {"type": "str", "no_log": False},
             "received_wal": {"type": "str", "no_log": True},
             "accepted_loss": {"type": "str"},
             "timeout": {"type": "float", "default": 60},
