@@ -323,10 +323,9 @@
     repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
     store_lost: "{{ 2 in promised.left_out }}"
   tasks:
-    # The observer may still know members that were removed from the inventory.
     - name: Store in a variable which members were not restored
       ansible.builtin.set_fact:
-        absent: "{{ cluster.members | map(attribute='name') | difference(restore.members) }}"
+        absent: "{{ restore.given_up | map(attribute='name') + restore.removed }}"
 
     - name: Make sure that clients can commit
       ansible.builtin.include_tasks: tasks/commits_resumed.yml

@@ -275,10 +275,9 @@
           register: cluster
 
         - name: Let commits wait for a synchronous standby if one streams
-          ansible.builtin.include_tasks: tasks/{{ 'commits_confirmed' if released else 'commits_recorded' }}.yml
+          ansible.builtin.include_tasks: tasks/commits_protected.yml
           vars:
             observers: ["{{ inventory_hostname }}"]
-            released: "{{ cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0 }}"
           when: cluster.primary is not none
 
 - name: Report clusters without monitoring

@@ -25,11 +25,10 @@
     changed: true
 
 - name: protected_again | Protect commits again if a recovery let them go on without a standby
-  ansible.builtin.include_tasks: "{{ 'commits_confirmed.yml' if released else 'commits_recorded.yml' }}"
+  ansible.builtin.include_tasks: commits_protected.yml
   vars:
     observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
     tolerated: *tolerated
-    released: "{{ cluster.unconfirmed is not none or cluster.members | selectattr('unconfirmed') | length > 0 }}"
   when: cluster.engine == 'manual' and cluster.primary is not none
 
 - name: protected_again | Check that the cluster has healthy standbys

@@ -56,8 +56,7 @@
       {{ {'lsn': recovery.ended_at.lsn, 'timeline': recovery.ended_at.parent, 'inclusive': not restore.exclusive | bool,
           'new_timeline': recovery.timeline} if restore.type != 'default' else '' }}
     more_checks: "{{ promise_kept.checks }}"
-    not_tested: "{{ ['Whether the restored data are the ones that their owner needs'] + promised.notes + left }}"
-    left: &left "{{ absent | map('regex_replace', '$', ', which was not restored. The playbook site or rejoin completes the cluster') }}"
+    not_tested: "{{ ['Whether the restored data are the ones that their owner needs'] + promised.notes }}"
 
 - name: restore_judged | Check that clients can write again after the restore
   ansible.builtin.include_tasks: service_proven.yml
@@ -67,5 +66,4 @@
     more_checks: "{{ promise_kept.checks }}"
     not_tested: >-
       {{ ['The outage before this run, and commits that were acknowledged before it',
-          'Whether the restored data are the ones that their owner needs'] + promised.notes + left }}
-    left: *left
+          'Whether the restored data are the ones that their owner needs'] + promised.notes }}

@@ -106,6 +106,12 @@ given_up:
   type: list
   elements: dict
   sample: []
+removed:
+  description: Other members that the observer still knows, but the inventory does not. None of them answers.
+  returned: success
+  type: list
+  elements: str
+  sample: []
 without_repository:
   description: Whether the repository host is lost with the region.
   returned: success

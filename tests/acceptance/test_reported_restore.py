@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import typing as t
 from pathlib import Path
@@ -141,3 +142,19 @@ def test_a_restore_checks_and_keeps_the_directories_of_tablespaces(fresh_lab: La
     assert "kept-" in lab.said(primary, "ls /srv/space")
     passed(lab, "restore_commit", tmp_path)
     assert "kept-" not in lab.said(primary, "ls /srv/space")
+
+
+def test_a_restore_needs_no_member_that_has_left_the_inventory(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, inventory = fresh_lab, fresh_lab.directory / "inventory.yml"
+    moment, whole = noted(lab, "early"), inventory.read_text(encoding="utf-8")
+    noted(lab, "late")
+    try:
+        inventory.write_text(re.sub(r"(?m)^( +)pg-b1:.*\n(\1 .*\n)*", "", whole), encoding="utf-8")
+        refused = lab.play("restore", tmp_path, restore_type="time", restore_target=moment)
+        assert refused.rc != 0 and "PostgreSQL runs on pg-b1" in refused.said, refused.said[-4000:]
+        lab.said("pg-b1", "systemctl stop 'postgresql@*'")
+        passed(lab, "restore", tmp_path, restore_type="time", restore_target=moment)
+    finally:
+        inventory.write_text(whole, encoding="utf-8")
+    assert [lab.value(member, NOTES) for member in ("pg-a1", "pg-a2")] == ["early", "early"]
+    assert any("nothing proves that it is fenced" in one.read_text() for one in tmp_path.rglob("*.json"))

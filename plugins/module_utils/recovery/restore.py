@@ -17,7 +17,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import typing as t
 from dataclasses import dataclass, replace
 from datetime import datetime, timezone
@@ -37,6 +36,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     linked_wal,
     received_wal,
     reused_data,
+    room,
     tablespaces,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import (
@@ -63,10 +63,6 @@ ABANDONED = "target timeline"
 TARGETED = frozenset({"time", "lsn", "xid", "name"})
 #: Types of recovery that can also stop just before their target.
 EXCLUSIVE = frozenset({"time", "lsn", "xid"})
-#: Needed disk space as a multiple of the backup's size. The rest is for the WAL of the recovery.
-ROOM = 1.1
-#: ``st_blocks`` counts blocks of this many bytes.
-DISK_BLOCK = 512
 
 
 @dataclass(frozen=True)
@@ -189,13 +185,6 @@ class Place:
         found = os.path.realpath(link) if link.is_symlink() else earlier
         return Path(found) if found and linked_wal.usable(Path(found), self.data_dir, self.os_user) else None
 
-    def used_bytes(self) -> int:
-        """The disk space that the directory's present content uses."""
-        return _tree_bytes(self.data_dir)
-
-    def free_bytes(self) -> int:
-        return shutil.disk_usage(self.data_dir if self.data_dir.exists() else self.data_dir.parent).free
-
 
 def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[str, t.Any]:
     """What the restore would do. Changes nothing.
@@ -219,16 +208,9 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
     keeps = request.keep and _has_old_data(place, state, wal)
     if keeps:
         _demand_keepable(place)
-        here = backup.size
-        if elsewhere := _demand_room_elsewhere(place):
-            # The tablespaces may have grown since the backup.
-            here = max(backup.size - elsewhere, min(backup.size, place.used_bytes()))
-        _demand_room(int(here * ROOM) + (_tree_bytes(wal) if wal else 0), place.free_bytes())
+        room.demand_beside(place.data_dir, wal, backup.size)
     elif not place.whole():
-        # The files of an interrupted run are replaced. A backup does not tell how much of it goes to other disks.
-        free = place.free_bytes() + sum(shutil.disk_usage(one).free for one in _elsewhere(place, needed))
-        there = place.used_bytes() + sum(map(_tablespace_bytes, place.tablespaces()))
-        _demand_room(int(backup.size * ROOM) - there, free)
+        room.demand_instead(place.data_dir, needed, backup.size)
     return {
         "argv": client.argv(*_link_options(wal), *request.options(client), "restore"),
         "wal_directory": str(wal) if wal else None,
@@ -237,7 +219,7 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
         "set": request.set or backup.label,
         "started": backup.started,
         "size": backup.size,
-        "free": place.free_bytes(),
+        "free": room.free_bytes(place.data_dir),
         "keeps": keeps,
         "tablespaces": list(map(str, needed)),
         # For a target without a backup's label, pgBackRest may choose an older backup.
@@ -419,50 +401,5 @@ def _has_old_data(place: Place, state: t.Mapping[str, t.Any], wal: Path | None) 
     return untouched and linked_wal.has_segments(wal or place.data_dir / "pg_wal", place.os_user)
 
 
-def _tree_bytes(directory: Path) -> int:
-    # A folder may disappear meanwhile, if the restore of a killed run still works on it.
-    return sum(
-        _disk_bytes(Path(folder, name)) for folder, folders, files in os.walk(directory) for name in (*folders, *files)
-    )
-
-
-def _tablespace_bytes(directory: Path) -> int:
-    return sum(map(_tree_bytes, directory.glob("PG_*")))
-
-
 def _link_options(wal: Path | str | None) -> list[str]:
     return [f"--link-map=pg_wal={wal}"] if wal else []
-
-
-def _disk_bytes(path: Path) -> int:
-    try:
-        return path.lstat().st_blocks * DISK_BLOCK
-    except FileNotFoundError:
-        return 0
-
-
-def _elsewhere(place: Place, directories: t.Iterable[Path]) -> list[Path]:
-    """The directories that exist on another file system than the data directory."""
-    device = (place.data_dir if place.data_dir.exists() else place.data_dir.parent).stat().st_dev
-    return [one for one in directories if one.exists() and one.stat().st_dev != device]
-
-
-def _demand_room_elsewhere(place: Place) -> int:
-    """Check that other disks have room for a second copy of their tablespaces. Returns the bytes of these."""
-    sizes = {one: _tablespace_bytes(one) for one in _elsewhere(place, place.tablespaces())}
-    for directory in sizes:
-        needed = sum(size for one, size in sizes.items() if one.stat().st_dev == directory.stat().st_dev)
-        _demand_room(int(needed * ROOM), shutil.disk_usage(directory).free, f" for {directory}")
-    return sum(sizes.values())
-
-
-def _demand_room(needed: int, free: int, where: str = "") -> None:
-    if free < needed:
-        raise RefusedError(
-            "the disk has no room for the restored data beside the old data",
-            given=f"{free // 2**20} MB free{where}",
-            possible=f"{needed // 2**20} MB or more",
-            next_step="free disk space, then run the same command again; or, if the old data are not needed, run it"
-            " with resilience_restore_keep=false and resilience_rejoin_keep=false",
-            next_variables={},
-        )

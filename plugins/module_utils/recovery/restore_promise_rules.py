@@ -74,7 +74,7 @@ def promise(before: Before) -> dict[str, t.Any]:
     unusable = {one["repo"]: one["reason"] for one in before.window.get("unusable", [])}
     if before.restore["without_repository"]:
         unusable[1] = "repository 1 is lost with its region"
-    notes = [*_of_content(before.serving), *_of_slots(before.cluster["members"])]
+    notes = [*_of_content(before.serving), *_of_slots(before.cluster["members"]), *_of_absent(before.restore)]
     if before.repository_host == NEW:
         notes.append("the repository host is new, so commits that had not reached the object store cannot be restored")
     elif before.restore["type"] == "default" and not before.cluster["primary"]:
@@ -147,6 +147,16 @@ def _of_slots(members: t.Sequence[Result]) -> t.Iterator[str]:
         yield f"these logical slots are lost, so their consumers need a new copy of the data: {', '.join(names)}"
     elif members and all(one["standing"] != "primary" for one in members):
         yield "no primary can list the logical slots; each of them is lost"
+
+
+def _of_absent(restore: Result) -> t.Iterator[str]:
+    for one in restore["given_up"]:
+        yield f"{one['name']} is not restored: when its region is back, run the playbook rejoin"
+    for name in restore["removed"]:
+        yield (
+            f"{name} is not in the inventory, so nothing proves that it is fenced: keep it off until the playbook site"
+            " has removed it from the gateways"
+        )
 
 
 def _of_content(serving: Result) -> t.Iterator[str]:

@@ -16,6 +16,8 @@ REQUIRED: t.Final = "required"
 BEGUN: t.Final = "begun"
 #: Members that run.
 ANSWERING: t.Final = ("primary", "standby")
+#: Members that are stopped or silent.
+AWAY: t.Final = ("refused", "unseen")
 
 
 @dataclass(frozen=True)
@@ -42,12 +44,14 @@ class Plan:
     """``member`` is restored first, then the other ``members`` are built from the same backup.
 
     ``given_up``: the members of the lost region, as the module cluster_info returns them.
+    ``removed``: other members that the observer still knows, but the inventory does not.
     ``without_repository``: whether the repository host is lost with the region.
     """
 
     member: str
     members: list[str]
     given_up: list[dict[str, t.Any]]
+    removed: list[str]
     without_repository: bool
 
     def as_dict(self) -> dict[str, t.Any]:
@@ -60,12 +64,14 @@ def plan(cluster: t.Mapping[str, t.Any], site: Site, asked: Asked, earlier: t.Ma
     :param cluster: the result of the module cluster_info.
     :param earlier: by member, what an earlier run left there. It matters only if the cluster has no primary.
     :raises InputError: the region or the member does not fit the cluster.
-    :raises RefusedError: the region is not lost, its loss is not accepted, or acknowledged rows would be lost.
+    :raises RefusedError: the region is not lost, its loss is not accepted, acknowledged rows would be lost, or a member
+        outside the inventory runs.
     """
     lost = asked.lost_region
     members = [name for name, region in site.members.items() if not lost or region != lost]
     without_repository = bool(lost) and site.repository == lost
     given_up = _given_up(cluster, members, asked, without_repository) if lost else []
+    removed = _removed(cluster, members + [one["name"] for one in given_up])
     left = {} if cluster["primary"] else {name: earlier.get(name, ()) for name in members}
     required = [name for name, marks in left.items() if REQUIRED in marks]
     begun = [name for name, marks in left.items() if BEGUN in marks]
@@ -84,7 +90,20 @@ def plan(cluster: t.Mapping[str, t.Any], site: Site, asked: Asked, earlier: t.Ma
             next_step=f"run the same command again without resilience_restore_member: it restores {required[0]} first",
             next_variables={"resilience_restore_member": None},
         )
-    return Plan(member, members, given_up, without_repository)
+    return Plan(member, members, given_up, removed, without_repository)
+
+
+def _removed(cluster: t.Mapping[str, t.Any], handled: t.Container[str]) -> list[str]:
+    """:raises RefusedError: one of these members runs, so clients could go on using its data."""
+    removed = [one for one in cluster["members"] if one["name"] not in handled]
+    if running := [one["name"] for one in removed if one["standing"] not in AWAY or one.get("login_refused")]:
+        raise RefusedError(
+            f"PostgreSQL runs on {' and '.join(running)}, but a restore can only stop the members of the inventory",
+            next_step=f"add {' and '.join(running)} to the inventory again, or stop and mask PostgreSQL there; then run"
+            " the same command again",
+            next_variables={},
+        )
+    return [one["name"] for one in removed]
 
 
 def _given_up(

@@ -22,7 +22,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     RefusedError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore, room
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 from ansible_collections.fraiseql.resilience.plugins.modules import pgbackrest_restore
 
@@ -249,7 +249,7 @@ def test_a_folder_that_disappears_does_not_stop_the_plan(place: restore.Place, m
         return scandir(path)
 
     monkeypatch.setattr(os, "scandir", gone)
-    assert place.used_bytes() >= 6144
+    assert room.used_bytes(place.data_dir) >= 6144
 
 
 def test_the_data_of_an_interrupted_restore_need_no_additional_space(
@@ -260,7 +260,7 @@ def test_the_data_of_an_interrupted_restore_need_no_additional_space(
         restore.restore(place, restore.Request("default"), client(dying), 60, dying)
     size = restore.plan(place, restore.Request("default"), client(dying), dying)["size"]
     (place.data_dir / "base").write_bytes(os.urandom(size))
-    monkeypatch.setattr(restore.Place, "free_bytes", lambda _self: int(size * 0.2))
+    monkeypatch.setattr(room, "free_bytes", lambda _directory: int(size * 0.2))
     assert not restore.plan(place, restore.Request("default"), client(dying), dying)["keeps"]
     (place.data_dir / "base").unlink()
     with pytest.raises(RefusedError, match="the disk has no room for the restored data beside the old data"):
@@ -342,7 +342,7 @@ def test_a_disk_that_is_too_small_is_refused_with_both_sizes(
     place: restore.Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     run = PgBackRest(place.data_dir)
-    monkeypatch.setattr(restore.Place, "free_bytes", lambda _self: 1000)
+    monkeypatch.setattr(room, "free_bytes", lambda _directory: 1000)
     with pytest.raises(RefusedError, match="the disk has no room for the restored data beside the old data") as caught:
         restore.plan(place, restore.Request("default"), client(run), run)
     assert "0 MB free" in caught.value.as_result()["msg"]

@@ -5,17 +5,19 @@
 
 from __future__ import annotations
 
+import itertools
 import shutil
 import typing as t
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 import real_cluster as real
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command, owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore, tablespaces
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(real.REASON is not None, reason=real.REASON or "")]
@@ -68,6 +70,13 @@ def content(cluster: real.Cluster) -> list[str]:
     return found
 
 
+def assert_both_states_start(cluster: real.Cluster, kept: str) -> None:
+    assert content(cluster) == WANTED
+    shutil.rmtree(cluster.folder / "data")
+    Path(kept).rename(cluster.folder / "data")
+    assert content(cluster) == ABANDONED
+
+
 def test_overwritten_tablespaces_keep_no_page_from_after_the_target(cluster: real.Cluster) -> None:
     assert restored(cluster, keep=False)["kept"] is None
     assert content(cluster) == WANTED
@@ -76,10 +85,24 @@ def test_overwritten_tablespaces_keep_no_page_from_after_the_target(cluster: rea
 @pytest.mark.parametrize("runs", [1, 2])
 def test_the_kept_data_still_start_with_their_tablespaces(cluster: real.Cluster, runs: int) -> None:
     [kept] = {restored(cluster)["kept"] for _run in range(runs)}
-    assert content(cluster) == WANTED
-    shutil.rmtree(cluster.folder / "data")
-    Path(kept).rename(cluster.folder / "data")
-    assert content(cluster) == ABANDONED
+    assert_both_states_start(cluster, kept)
+
+
+@pytest.mark.parametrize("syncs", [1, 3, 4])
+def test_a_restore_that_is_killed_while_it_keeps_tablespaces_loses_no_file(
+    cluster: real.Cluster, monkeypatch: pytest.MonkeyPatch, syncs: int
+) -> None:
+    """Each rename is followed by a sync."""
+    counted = itertools.count(1)
+
+    def sync(_path: Path) -> None:
+        if next(counted) == syncs:
+            raise KeyboardInterrupt
+
+    with monkeypatch.context() as patched, pytest.raises(KeyboardInterrupt):
+        patched.setattr(tablespaces, "owned_files", SimpleNamespace(**{**vars(owned_files), "sync": sync}))
+        restored(cluster)
+    assert_both_states_start(cluster, restored(cluster)["kept"])
 
 
 def test_a_commit_removes_only_the_kept_files(cluster: real.Cluster) -> None:

@@ -15,7 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time
 
 SERVING = {"name": "pg-a1", "unlogged_all": ["shop.public.carts"], "unread": [], "lacks": []}
-NEWEST = {"type": "default", "target": "", "timeline": None, "without_repository": False}
+NEWEST = {"type": "default", "target": "", "timeline": None, "without_repository": False, "given_up": [], "removed": []}
 WINDOW = {
     "target": {"timeline": 2, "last_record": "0/4000100", "end_lsn": "0/5000000"},
     "unusable": [],
@@ -62,6 +62,12 @@ def test_a_chosen_timeline_gives_up_only_the_others() -> None:
 def test_without_a_primary_the_plan_says_what_may_be_lost(timeline: int | None, commits: int) -> None:
     notes = rules.promise(changed(held=[{"item": "pg-a2", "timeline": timeline, "commits": commits}]))["notes"]
     assert "commits that reached no repository" in notes[-1]
+
+
+def test_the_plan_names_each_member_that_is_not_restored() -> None:
+    restore = NEWEST | {"given_up": [{"name": "pg-b1"}], "removed": ["pg-a2"]}
+    said = "; ".join(rules.promise(changed(restore=restore))["notes"])
+    assert "pg-b1 is not restored" in said and "pg-a2 is not in the inventory, so nothing proves" in said
 
 
 def test_a_subscriber_that_goes_back_in_time_does_not_pass() -> None:

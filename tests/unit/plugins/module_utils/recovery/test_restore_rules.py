@@ -37,7 +37,7 @@ def planned(asked: Asked | None = None, seen: t.Any = None, **earlier: str) -> P
 
 
 def test_the_primary_is_restored() -> None:
-    assert planned(seen=cluster("pg-b1")) == Plan("pg-b1", ALL_MEMBERS, [], False)
+    assert planned(seen=cluster("pg-b1")) == Plan("pg-b1", ALL_MEMBERS, [], [], False)
 
 
 def test_without_a_primary_the_first_member_is_restored() -> None:
@@ -65,6 +65,23 @@ def test_a_member_that_does_not_exist_is_refused() -> None:
     with pytest.raises(InputError) as caught:
         planned(Asked(member="pg-c1"))
     assert caught.value.possible == "pg-a1, pg-a2, pg-b1"
+
+
+def with_removed(**member: t.Any) -> dict[str, t.Any]:
+    seen = cluster()
+    return {**seen, "members": [*seen["members"], {"name": "pg-c1", "region": "a", **member}]}
+
+
+@pytest.mark.parametrize("standing", ["primary", "standby", "stalled", "starting", "unseen"])
+def test_a_member_that_runs_outside_the_inventory_is_refused(standing: str) -> None:
+    with pytest.raises(RefusedError, match="PostgreSQL runs on pg-c1"):
+        planned(seen=with_removed(standing=standing, login_refused=standing == "unseen"))
+
+
+@pytest.mark.parametrize("standing", ["refused", "unseen"])
+def test_a_member_that_is_away_may_leave_the_inventory(standing: str) -> None:
+    assert planned(seen=with_removed(standing=standing)).removed == ["pg-c1"]
+    assert planned(Asked(lost_region="a", accept_loss="fire"), with_removed(standing=standing)).removed == []
 
 
 def test_a_lost_region_is_left_out_with_its_repository() -> None:
