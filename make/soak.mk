@@ -10,5 +10,6 @@ STEPS ?=
 .PHONY: soak
 
 soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
+	scripts/debian_packages.sh vde-switch vde-wirefilter xfsprogs
 	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak/soak.py \
 	  --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten)

@@ -19,11 +19,15 @@ HOSTS = (*MEMBERS, "repository", "store", "observer")
 CLIENTS = ("migration", "bulk_load", "report", "consumer", "open_transaction")
 #: With their weights.
 OPERATIONS = {
-    "switchover": 6, "restore": 3, "failback": 2, "restore_table": 2, "rejoin": 2, "backup": 2, "failover": 1,
-    "configure": 1, "verify": 1,
+    "switchover": 12, "restore": 8, "restore_table": 5, "failback": 4, "rejoin": 3, "backup": 3, "failover": 2,
+    "configure": 2, "verify": 1, "restore_commit": 1, "site": 1, "rotate_certificates": 1, "rotate_passwords": 1,
+    "rotate_repository_key": 1,
 }  # fmt: skip
+TABLES = ("item", "purchase", "reading")
+#: A restore goes back this many rounds before the beginning of its own.
+ARGUMENTS = {"restore": ("0", "1", "1", "2"), "restore_table": TABLES, "configure": ("reload", "restart")}
 #: How a fault ends.
-ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal"}
+ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal", "fill": "free"}
 PAUSES = (0, 0, 1, 3, 6, 10, 15, 25)
 
 
@@ -52,11 +56,14 @@ def parsed(text: str) -> list[Step]:
 def drawn(seed: int, number: int) -> list[Step]:
     """A round: clients, then two or three episodes. No episode repairs the cluster before the next one begins."""
     dice = random.Random(f"{seed}/{number}")
-    steps = [Step(0, "client", (name,)) for name in dice.sample(CLIENTS, dice.randint(0, 2))]
+    steps = [Step(0, "delay")] if dice.random() < 0.25 else []
+    steps += [Step(0, "client", (name,)) for name in dice.sample(CLIENTS, dice.randint(0, 3))]
     # At most one disk is lost, before any failover has reduced the number of copies.
     if dice.random() < 0.2:
         steps += dice.choice([lost_disk, mistake])(dice)
-    for episode in dice.sample([lost_primary, operation, operation, fault, fault, blackout], dice.randint(2, 3)):
+    if dice.random() < 0.4:
+        steps += planned(dice)
+    for episode in dice.sample([lost_primary, lost_primary, operation, fault, fault, blackout], dice.randint(2, 3)):
         steps += episode(dice)
     # The judge follows one restore in each round.
     restores = [place for place, step in enumerate(steps) if step.verb == "restore"]
@@ -64,29 +71,39 @@ def drawn(seed: int, number: int) -> list[Step]:
 
 
 def fault(dice: random.Random) -> list[Step]:
-    verb = dice.choice(["off", "off", "freeze", "freeze", "cut", "part", "crash"])
+    verb = dice.choice(["off", "off", "freeze", "freeze", "cut", "part", "crash", "fill"])
     targets = tuple(dice.sample(MEMBERS if verb == "crash" else HOSTS, 2 if verb == "part" else 1))
     verbs = [verb, ENDS[verb]] if verb in ENDS and dice.random() < 0.4 else [verb]
     return [Step(dice.choice(PAUSES), one, targets) for one in verbs]
 
 
 def lost_primary(dice: random.Random) -> list[Step]:
-    verb, target = dice.choice([("off", "primary")] * 3 + [(verb, "primary") for verb in ("freeze", "cut", "crash")]
-                               + [("off", "region"), ("cut", "region")])  # fmt: skip
+    verb = dice.choice(["off", "off", "off", "off", "cut", "cut", "freeze", "crash", "fill"])
+    target = "region" if verb in ("off", "cut") and dice.random() < 0.3 else "primary"
     answer = [Step(dice.choice(PAUSES), "advice")] if dice.random() < 0.3 else operation(dice, "failover")
-    return [Step(dice.choice(PAUSES), verb, (target,)), *answer]
+    aftershock = blackout(dice) if dice.random() < 0.3 else []
+    return [Step(dice.choice(PAUSES), verb, (target,)), *answer, *aftershock]
+
+
+def planned(dice: random.Random) -> list[Step]:
+    """An operation on a cluster whose members are healthy."""
+    hangs = [Step(0, "freeze", ("store",))] if dice.random() < 0.3 else []
+    return [*hangs, operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7])), Step(0, "wait")]
 
 
 def operation(dice: random.Random, name: str = "") -> list[Step]:
     """The operation ends, is killed, or still runs when the next episode begins."""
     verb = name or dice.choices(list(OPERATIONS), list(OPERATIONS.values()))[0]
-    # A restore goes back to the beginning of this round, or of an earlier one.
-    begin = Step(dice.choice(PAUSES[:4]), verb, (str(dice.choice([0, 0, 1, 2])),) if verb == "restore" else ())
+    begin = Step(dice.choice(PAUSES[:4]), verb, (dice.choice(ARGUMENTS[verb]),) if verb in ARGUMENTS else ())
     return [begin, *dice.choice([[Step(0, "wait")]] * 2 + [[Step(dice.randint(3, 30), "cancel")], []])]
 
 
 def blackout(dice: random.Random) -> list[Step]:
-    boots = [Step(dice.choice([0, 0, 5, 35]), "on", (host,)) for host in dice.sample(HOSTS, dice.randint(1, 4))]
+    """The order of the members matters most, and the first one is alone for a while."""
+    first = dice.choice(["primary", *MEMBERS])
+    others = dice.sample([host for host in HOSTS if host != first], dice.randint(1, 4))
+    boots = [Step(0, "on", (first,)), Step(dice.choice([0, 15, 40]), "on", (others[0],))]
+    boots += [Step(dice.choice(PAUSES[:5]), "on", (host,)) for host in others[1:]]
     return [Step(dice.choice(PAUSES), "off", HOSTS), *boots]
 
 
@@ -95,7 +112,7 @@ def lost_disk(dice: random.Random) -> list[Step]:
 
 
 def mistake(dice: random.Random) -> list[Step]:
-    return [Step(dice.choice(PAUSES), "mistake")]
+    return [Step(dice.choice(PAUSES), "mistake", (dice.choice(["item", "reading"]),))]
 
 
 def shortest(steps: list[Step], shows: t.Callable[[list[Step]], bool]) -> list[Step]:

@@ -24,6 +24,7 @@ INVENTORY = {
         "max_worker_processes": 16,
     },
 }
+INVENTORY_FILE = Path("group_vars/all/in_use.json")
 SUBNETS = {"manual": "198.19.64.0/20", "patroni": "198.19.80.0/20"}
 #: The tests' own runs pass this file. The operator's commands must find it in the inventory.
 TIMERS = TOP / "extensions/molecule/vars/timers.yml"
@@ -47,10 +48,10 @@ class LabInUse(SavedLab):
     def build(self) -> None:
         super().build()
         lab = Lab(self._directory)
-        inventory = lab.directory / "group_vars" / "all"
+        inventory = lab.directory / INVENTORY_FILE
         engine = {"resilience_ha_engine": self.variables["resilience_ha_engine"]}
-        (inventory / "in_use.json").write_text(json.dumps({**INVENTORY, **engine}), encoding="utf-8")
-        (inventory / TIMERS.name).write_bytes(TIMERS.read_bytes())
+        inventory.write_text(json.dumps({**INVENTORY, **engine}), encoding="utf-8")
+        inventory.with_name(TIMERS.name).write_bytes(TIMERS.read_bytes())
         for member in lab.members:
             lab.said(member, "install -d -o postgres -g postgres -m 0700 /var/lib/postgresql/history")
         psql = [*lab.podman(lab.primary, "exec", "-i", "--user=postgres"), "psql", "-Xq", "--set=ON_ERROR_STOP=1"]

@@ -9,12 +9,31 @@ of a restore.
 
 from __future__ import annotations
 
+import itertools
 import typing as t
 from dataclasses import dataclass
 
 MONEY = 200 * 1000
 #: Kinds of findings that no run may end with the verdict passed.
 ABOUT_DATA = ("lost", "returned", "money", "content", "two primaries")
+
+#: Operations that promise to keep clients served, and the longest pause in seconds. The machine may be busy.
+PLANNED = (
+    "backup",
+    "configure",
+    "failback",
+    "restore_commit",
+    "restore_table",
+    "rotate",
+    "site",
+    "switchover",
+    "verify",
+)
+PAUSE_SECONDS = 30
+#: Operations that pass only if clients commit.
+RECOVERIES = ("failback", "failover", "restore", "switchover")
+#: The ids of transfers through the gateway begin with this.
+GATEWAY = "observer"
 
 
 class Transfer(t.NamedTuple):
@@ -30,6 +49,7 @@ class Transfer(t.NamedTuple):
 class Finding(t.NamedTuple):
     kind: str
     text: str
+    transfers: int = 0
 
 
 @dataclass(frozen=True)
@@ -51,8 +71,9 @@ class Run:
     """A run of a playbook.
 
     ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``accepted``: it was told to accept
-    a loss. ``target``: the time to which it restores the cluster. ``changed``: members whose role changed meanwhile,
-    if only this run can be the cause.
+    a loss, which it said to begin after ``kept_until``. ``target``: the time to which it restores the cluster.
+    ``changed``: roles and files that changed meanwhile, if only this run can be the cause. ``alone``: no fault and no
+    other run came during it. ``calm``: none came before it either, except for the object store.
     """
 
     playbook: str
@@ -63,6 +84,9 @@ class Run:
     accepted: bool = False
     target: float | None = None
     changed: tuple[str, ...] = ()
+    kept_until: float = 0
+    alone: bool = False
+    calm: bool = False
 
 
 def findings(transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t.Sequence[Reading]) -> list[Finding]:
@@ -70,12 +94,9 @@ def findings(transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t
     found = [
         *of_transfers(transfers, runs, readings),
         *of_primaries([one for one in transfers if one.begun > readings[-2].time], runs),
+        *of_service(transfers, runs),
         *of_members(readings[0], readings[-1]),
-        *(
-            Finding("refusal", f"{run.playbook} said that nothing was changed, but {', '.join(run.changed)} changed")
-            for run in runs
-            if run.refused and run.changed
-        ),
+        *of_refusals(runs),
     ]
     passed = sorted({run.playbook for run in runs if run.passed} - {"status", "detect"})
     if passed and any(one.kind in ABOUT_DATA for one in found):
@@ -92,15 +113,21 @@ def of_transfers(
     possible = [] if any(run.passed for run in restores) else [continued(transfers, *readings[-2:])]
     if restores:
         possible.append(restored(transfers, restores, readings))
-    accepted = max((run.ended for run in acted if run.accepted), default=0.0)
-    given_up = {one.id for one in transfers if one.begun < accepted} - readings[-2].transfers
+    given_up = {
+        one.id
+        for run in acted
+        for one in transfers
+        if run.accepted and one.begun < run.ended and (one.acked or run.ended) > run.kept_until
+    } - readings[-2].transfers
     there, known = readings[-1].transfers, {one.id for one in transfers}
     lost, returned = min(
         ((must - there - given_up, (there & must_not) | (there - known)) for must, must_not in possible),
         key=lambda wrong: sum(map(len, wrong)),
     )
     said = {"lost": (lost, "acknowledged transfers are missing"), "returned": (returned, "transfers must not exist")}
-    return [Finding(kind, f"{len(ids)} {what}, such as {min(ids)}") for kind, (ids, what) in said.items() if ids]
+    return [
+        Finding(kind, f"{len(ids)} {what}, such as {min(ids)}", len(ids)) for kind, (ids, what) in said.items() if ids
+    ]
 
 
 def acked_between(transfers: t.Iterable[Transfer], begin: float, end: float) -> set[str]:
@@ -145,6 +172,24 @@ def of_primaries(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> list
                 )
                 return [Finding("two primaries", text)]
     return []
+
+
+def of_service(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.Iterator[Finding]:
+    acks = sorted(one.acked for one in transfers if one.acked and one.id.startswith(GATEWAY))
+    for run in runs:
+        moments = [run.begun, *(one for one in acks if run.begun < one < run.ended), run.ended]
+        pause = max(end - begin for begin, end in itertools.pairwise(moments))
+        if run.calm and run.playbook.startswith(PLANNED) and pause > PAUSE_SECONDS:
+            yield Finding("outage", f"no client committed for {pause:.0f} s during {run.playbook}")
+        served = any(abs(one - run.ended) < PAUSE_SECONDS / 2 for one in acks)
+        if run.alone and run.passed and run.playbook in RECOVERIES and not served:
+            yield Finding("wrong verdict", f"{run.playbook} passed, but no client committed")
+
+
+def of_refusals(runs: t.Sequence[Run]) -> t.Iterator[Finding]:
+    for run in runs:
+        if run.refused and run.changed:
+            yield Finding("refusal", f"{run.playbook} said that nothing was changed, but: {', '.join(run.changed)}")
 
 
 def of_members(first: Reading, now: Reading) -> t.Iterator[Finding]:

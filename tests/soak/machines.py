@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import subprocess
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from lab_hosts import TOP, Lab
 
@@ -19,6 +21,16 @@ SNAPSHOT = "/root/old-disk.tar"
 DATA = "var/lib/postgresql/17/main"
 #: A partition ends by itself after this time, even if the soak was killed.
 CUT_SECONDS = 1800
+#: Half of a round trip between the regions.
+DELAY_MILLISECONDS = 15
+#: Files that only a playbook changes. Patroni writes the configuration of PostgreSQL by itself.
+MANAGED = """
+find /etc/fraiseql-resilience /etc/haproxy /etc/patroni /etc/pgbackrest* /etc/pgbouncer /etc/systemd/system \
+  $(pgrep -f bin/[p]atroni >/dev/null || echo /etc/postgresql) ! -type d -printf '%p %T@\n'
+ls -d /var/lib/postgresql/*/main*
+true
+"""
+HERE = Path(__file__).parent
 
 
 class Machines:
@@ -30,6 +42,14 @@ class Machines:
         self.containers = {host: lab.podman(host, "")[-1] for host in self.hosts}
         self.addresses = {host: f"{host}:{lab.variable(host, 'ansible_host')}" for host in self.hosts}
         self.name = self.containers[self.hosts[0]].removesuffix(f"-{self.hosts[0]}")
+        self._delayed: list[str] = []
+
+    def own_disks(self) -> None:
+        """Restart each host on a disk that can be full, and that has a cache."""
+        for hosts in (self.lab.members, self.hosts):
+            self._podman("stop", hosts)
+        self._disk("own", self.hosts)
+        self.on(*self.hosts)
 
     # Reading
 
@@ -38,9 +58,9 @@ class Machines:
         return [*AS_ROOT, "podman", "exec", "-i", f"--user={user}", self.containers[host], "bash", "-o", "pipefail",
                 "-c", script]  # fmt: skip
 
-    def said(self, host: str, script: str, given: str = "", seconds: int = 60) -> str | None:
-        """The output of a script that the user postgres runs. None if it fails."""
-        argv = ["timeout", str(seconds), *self.inside(host, script)]
+    def said(self, host: str, script: str, given: str = "", seconds: int = 60, user: str = "postgres") -> str | None:
+        """The output of a script. None if it fails."""
+        argv = ["timeout", str(seconds), *self.inside(host, script, user)]
         done = subprocess.run(argv, input=given, capture_output=True, text=True, check=False)
         return done.stdout.strip() if done.returncode == 0 else None
 
@@ -58,13 +78,41 @@ class Machines:
         primaries = [member for member, role in self.roles().items() if role == "primary"]
         return primaries[0] if len(primaries) == 1 else None
 
+    def files(self) -> dict[str, set[str]]:
+        """By host that answers: the files that playbooks manage, each with the time of its last change."""
+        with ThreadPoolExecutor() as pool:
+            found = pool.map(lambda host: self.said(host, MANAGED, seconds=10, user="root"), self.hosts)
+            return {host: set(lines.splitlines()) for host, lines in zip(self.hosts, found, strict=True) if lines}
+
     # Faults
 
     def off(self, *hosts: str) -> None:
         self._podman("kill", hosts)
+        self._podman("wait", hosts)
+        self._disk("lose_cache", hosts)
 
     def on(self, *hosts: str) -> None:
         self._podman("start", hosts)
+        self._keep_delay()
+
+    def fill(self, *hosts: str) -> None:
+        self._disk("fill", hosts)
+
+    def free(self, *hosts: str) -> None:
+        self._disk("free", hosts)
+
+    @contextlib.contextmanager
+    def delay(self, *hosts: str) -> t.Iterator[None]:
+        """These hosts are far from all others."""
+        argv = [*AS_ROOT, HERE / "delay.sh", "link", self.name, str(DELAY_MILLISECONDS)]
+        with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as link:
+            assert link.stdout and link.stdout.readline(), "the link with a delay did not start"
+            try:
+                self._delayed = [self.containers[host] for host in hosts]
+                self._keep_delay()
+                yield
+            finally:
+                self._delayed = []
 
     def freeze(self, *hosts: str) -> None:
         self._podman("pause", hosts)
@@ -102,15 +150,25 @@ class Machines:
         """Also switch on the hosts that a fence agent has switched off."""
         self.thaw(*self.hosts)
         self.heal(*self.hosts)
+        self.free(*self.hosts)
         self.on(*self.hosts)
 
     def _boot_after(self, member: str, script: str) -> None:
         self.off(member)
-        subprocess.run(
-            [*AS_ROOT, "podman", "wait", self.containers[member]], check=True, capture_output=True, timeout=60
-        )
         self._on_disk(member, script)
         self.on(member)
+
+    def _keep_delay(self) -> None:
+        if self._delayed:
+            subprocess.run([*AS_ROOT, HERE / "delay.sh", "behind", self.name, *self._delayed], check=True, timeout=60)
+
+    def _disk(self, verb: str, hosts: t.Iterable[str]) -> None:
+        def change(host: str) -> None:
+            argv = [*AS_ROOT, HERE / "disk.sh", verb, self.containers[host], self.lab.directory / "disks" / host]
+            subprocess.run(argv, check=True, stdout=subprocess.DEVNULL, timeout=600)
+
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(change, hosts))
 
     def _on_disk(self, host: str, script: str) -> None:
         """Without chroot, a link on the host's disk could lead root to the files of this machine."""

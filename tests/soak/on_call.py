@@ -26,6 +26,8 @@ from machines import Machines
 PRINTED = re.compile(r"^ +(\S*ansible-playbook .*)$", re.MULTILINE)
 ANSWER = re.compile(r"resilience_runbook_answers=(?:\S*[./])?(\w+)\S*=(\w+)")
 TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
+#: The size of a loss, as the plan of a failover states it.
+LOSS = re.compile(r"newest transaction, (\d+) s ago")
 #: Steps by hand that ask for the repair of a host or a link. They are done once the faults have ended.
 REPAIRS = ("mend", "mended", "called", "new_host", "hosts", "hosts_elsewhere")
 #: Timeout in seconds for one run.
@@ -55,6 +57,7 @@ class OnCall:
         self.faults_ended = False
         self._machines, self._folder, self._note = machines, folder, note
         self._running: set[int] = set()
+        self._disturbances = 0
 
     def command(self, playbook: str, **variables: str) -> str:
         given = {"cluster": "lab", "confirm": "lab", "evidence_directory": str(self._folder / "evidence"), **variables}
@@ -62,21 +65,18 @@ class OnCall:
         inventory = self._machines.lab.directory / "inventory.yml"
         return f".venv/bin/ansible-playbook -i {inventory} fraiseql.resilience.{playbook} -e {extra}"
 
+    def disturb(self) -> None:
+        """Tell the operator that a fault has begun."""
+        self._disturbances += 1
+
     def run(self, command: str) -> Result:
         playbook = name_of(command)
-        watched = self.faults_ended and playbook not in ("status", "detect")
-        before = self._machines.roles() if watched else {}
-        begun, log = time.time(), self._folder / f"{time.strftime('%H%M%S', time.gmtime())}-{playbook}.log"
+        log = self._folder / f"{time.strftime('%H%M%S', time.gmtime())}-{playbook}.log"
         self._note(f"{playbook} begins: [output]({log.name})")
-        code, output = self._output(command, log)
-        refused = code != 0 and "Nothing was changed." in output[-2000:]
-        after = self._machines.roles() if watched and refused else before
-        target = TARGET.search(command)
-        self.runs.append(Run(
-            playbook, begun, time.time(), code == 0, refused, "resilience_accept_loss" in command,
-            self.targets[target[1]] if target else None,
-            tuple(member for member, role in before.items() if role == "primary" and after[member] != role),
-        ))  # fmt: skip
+        if playbook in ("status", "detect"):
+            code, output = self._output(command, log)
+        else:
+            code, output = self._watched(playbook, command, log)
         failed = failures(output)[-1:] if code else []
         error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
         self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
@@ -115,6 +115,30 @@ class OnCall:
             time.sleep(20 * (len(times) - 1))
         return [Finding("advice", f"the advice does not lead to a healthy cluster: {error}")]
 
+    def _watched(self, playbook: str, command: str, log: Path) -> tuple[int, str]:
+        """Run a command that may change the cluster, and note what the judge needs."""
+        self.disturb()
+        own, others_run = self._disturbances, bool(self._running)
+        before, begun = self._state(), time.time()
+        code, output = self._output(command, log)
+        ended, refused = time.time(), code != 0 and "Nothing was changed." in output[-2000:]
+        changed = differences(before, self._state()) if refused else ()
+        alone = own == self._disturbances and not others_run
+        target, age = TARGET.search(command), LOSS.search(output)
+        self.runs.append(Run(
+            playbook, begun, ended, code == 0, refused, "resilience_accept_loss" in command,
+            self.targets[target[1]] if target else None, changed if alone else (),
+            kept_until=begun - int(age[1]) - 1 if age else 0, alone=alone, calm=alone and own == 1,
+        ))  # fmt: skip
+        return code, output
+
+    def _state(self) -> dict[str, set[str]]:
+        """During faults, a member may lose its role without a playbook."""
+        state = self._machines.files()
+        if self.faults_ended and (primary := self._machines.primary()):
+            state.get(primary, set()).add("primary")
+        return state
+
     def _chosen(self, commands: t.Sequence[str]) -> str:
         """Of a runbook's answers, the first one is its usual way. The operator never claims work that was not done."""
         answer = ANSWER.search(commands[0]) if commands else None
@@ -135,6 +159,12 @@ class OnCall:
         code = process.wait()
         self._running.discard(process.pid)
         return code, log.read_text(encoding="utf-8")
+
+
+def differences(before: t.Mapping[str, set[str]], after: t.Mapping[str, set[str]]) -> tuple[str, ...]:
+    """What differs on the hosts that answered both times. A member may become primary by booting."""
+    found = {host: (before[host] ^ after[host]) - ({"primary"} - before[host]) for host in before.keys() & after.keys()}
+    return tuple(sorted({f"{line.split()[0]} on {host}" for host, lines in found.items() for line in lines}))
 
 
 def name_of(command: str) -> str:

@@ -22,9 +22,9 @@ from clients import Tellers
 from histories import Step
 from in_use import SUBNETS, LabInUse
 from judge import Finding
-from lab_hosts import TOP
+from lab_hosts import TOP, eventually
 from machines import Machines
-from saved_lab import SavedLab, fingerprint
+from saved_lab import HEALTHY_SECONDS, SavedLab, fingerprint, serves
 from soaking import Round, Soak
 
 RECORD = Path(__file__).with_name("record.jsonl")
@@ -78,6 +78,8 @@ def started(saved: SavedLab) -> t.Iterator[Soak]:
     saved.ensure()
     try:
         machines = Machines(saved.restore())
+        machines.own_disks()
+        assert eventually(lambda: serves(machines.lab), seconds=HEALTHY_SECONDS), "the lab does not serve on its disks"
         with Tellers(machines) as tellers:
             yield Soak(machines, tellers)
     finally:

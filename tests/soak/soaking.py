@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import time
 import typing as t
@@ -15,11 +16,12 @@ from pathlib import Path
 import clients
 import histories
 import judge
+from changes import Changes
 from histories import Step
 from judge import Finding, Reading
 from lab_hosts import eventually
 from machines import Machines
-from on_call import OnCall
+from on_call import OnCall, name_of
 
 MONEY = """
 SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)) FROM account LEFT JOIN (
@@ -31,12 +33,37 @@ SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)
 CONTENT = """
 for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | md5sum
 """
-TABLE, RESTORED = "sales.item", "sales.item_restored"
-ROWS = "SELECT md5(string_agg(one::text, '' ORDER BY id)) FROM {} AS one"
-MISTAKE = f"DELETE FROM {TABLE} WHERE id % 3 = 0"
-PUT_BACK = f"INSERT INTO {TABLE} SELECT id, purchase, day, pieces, price FROM {RESTORED} ON CONFLICT DO NOTHING"
+ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
+
+
+class Table(t.NamedTuple):
+    """``columns``: those that a user can write. The first one is a number."""
+
+    database: str
+    name: str
+    columns: str
+
+    @property
+    def restored(self) -> str:
+        return f"{self.name}_restored"
+
+    @property
+    def mistake(self) -> str:
+        return f"DELETE FROM {self.name} WHERE {self.columns.split(',')[0]} % 3 = 0"
+
+    @property
+    def put_back(self) -> str:
+        missing = f"SELECT {self.columns} FROM {self.restored} EXCEPT SELECT {self.columns} FROM {self.name}"
+        return f"INSERT INTO {self.name} ({self.columns}) {missing}; DROP TABLE {self.restored}"
+
+
+TABLES = {
+    "item": Table("shop", "sales.item", "id, purchase, day, pieces, price"),
+    "purchase": Table("shop", "sales.purchase", "id, day, party, state"),
+    "reading": Table("fleet", "public.reading", "depot, at, litres"),
+}
 
 
 class Unhealthy(Exception):
@@ -47,9 +74,9 @@ class Soak:
     """A lab with its tellers, and what the judge has read there so far."""
 
     def __init__(self, machines: Machines, tellers: clients.Tellers) -> None:
-        self.machines, self.tellers = machines, tellers
+        self.machines, self.tellers, self.changes = machines, tellers, Changes(machines.lab)
         self.readings = [self.reading()]
-        self.table = self.ask(self.primary(), ROWS.format(TABLE), "shop")
+        self.rows = {one: self.ask(self.primary(), ROWS.format(one.name), one.database) for one in TABLES.values()}
 
     def primary(self) -> str:
         if (primary := self.machines.primary()) is None:
@@ -94,6 +121,7 @@ class Round:
         self._on_call.targets = {target(one): one.time for one in soak.readings}
         self._hosts = hosts_by_role(soak.machines, soak.primary())
         self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[t.Any]]()
+        self._until_judged = contextlib.ExitStack()
 
     def note(self, text: str) -> None:
         line = f"| {time.monotonic() - self._begun:.0f} | {' '.join(text.replace('|', '/').split())} |"
@@ -108,13 +136,14 @@ class Round:
         for step in steps:
             if step.verb == "old_disk":
                 self._machines.copy_disk(*self._hosts[step.targets[0]])
-        for step in steps:
-            time.sleep(step.after)
-            self.note(f"**{step}**")
-            self._do(step)
-        self._wait()
-        self._end_faults()
-        found = self._on_call.recover() or self._judged()
+        with self._until_judged:
+            for step in steps:
+                time.sleep(step.after)
+                self.note(f"**{step}**")
+                self._do(step)
+            self._wait()
+            self._end_faults()
+            found = self._on_call.recover() or self._judged()
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
         return found
@@ -126,13 +155,17 @@ class Round:
             case "wait":
                 self._wait()
             case "cancel":
+                self._on_call.disturb()
                 self._on_call.cancel()
+            case "delay":
+                self._until_judged.enter_context(self._machines.delay(*self._hosts["region b"]))
             case "client":
                 clients.start_nuisance(
                     self._machines, *self._hosts[clients.NUISANCES[step.targets[0]][0]], *step.targets
                 )
             case "mistake":
-                self._machines.sql(self._machines.primary() or self._hosts["primary"][0], MISTAKE, "shop", seconds=10)
+                table, primary = TABLES[step.targets[0]], self._machines.primary() or self._hosts["primary"][0]
+                self._machines.sql(primary, table.mistake, table.database, seconds=10)
             case "advice":
                 self._start(self._on_call.follow, command("detect"))
             case "restore":
@@ -140,26 +173,32 @@ class Round:
                 asked = {"restore_type": "time", "restore_target": target(reading)}
                 self._start(self._on_call.run, command("restore", **asked))
             case "restore_table":
-                self._start(self._on_call.run, self._restore_table())
+                self._start(self._on_call.run, self._restore_table(TABLES[step.targets[0]]))
             case verb if verb in histories.OPERATIONS:
-                self._start(self._on_call.run, command(verb))
+                self._start(self._operate, f"{command(verb)} {self._soak.changes.prepare(verb, *step.targets)}")
             case fault:
+                if step.targets != ("store",):
+                    self._on_call.disturb()
                 getattr(self._machines, fault)(*hosts)
 
     def _start(self, work: t.Callable[[str], object], command: str) -> None:
         self._begun_runs.append(self._background.submit(work, command))
 
+    def _operate(self, command: str) -> None:
+        if self._on_call.run(command).passed:
+            self._soak.changes.finish(name_of(command))
+
     def _wait(self) -> None:
         for run in self._begun_runs:
             run.result()
 
-    def _restore_table(self) -> str:
-        return self._on_call.command(
-            "restore_table", table=f"shop.{TABLE}", restore_time=target(self._soak.readings[-1])
-        )
+    def _restore_table(self, table: Table) -> str:
+        moment = target(self._soak.readings[-1])
+        return self._on_call.command("restore_table", table=f"{table.database}.{table.name}", restore_time=moment)
 
     def _end_faults(self) -> None:
         self.note("**All faults end**")
+        self._on_call.disturb()
         self._machines.end_faults()
         clients.end_nuisances(self._machines)
         for host in self._machines.hosts:
@@ -168,23 +207,23 @@ class Round:
 
     def _judged(self) -> list[Finding]:
         try:
-            found = self._mistake_undone()
+            found = [finding for table in TABLES.values() for finding in self._mistake_undone(table)]
             self._soak.readings.append(self._soak.reading())
         except Unhealthy as error:
             return [Finding("wrong verdict", f"status passed, but {error}")]
         return found + judge.findings(self._soak.tellers.transfers(), self._on_call.runs, self._soak.readings)
 
-    def _mistake_undone(self) -> list[Finding]:
+    def _mistake_undone(self, table: Table) -> list[Finding]:
         """Only the user knows of a mistake, so `status` gives no advice for it."""
-        soak, shop = self._soak, functools.partial(self._soak.ask, self._soak.primary(), database="shop")
-        if shop(ROWS.format(TABLE)) != soak.table:
-            shop(f"DROP TABLE IF EXISTS {RESTORED}")
-            if not (result := self._on_call.follow(self._restore_table())).passed:
+        ask = functools.partial(self._soak.ask, self._soak.primary(), database=table.database)
+        if ask(ROWS.format(table.name)) != self._soak.rows[table]:
+            ask(f"DROP TABLE IF EXISTS {table.restored}")
+            if not (result := self._on_call.follow(self._restore_table(table))).passed:
                 return [Finding("advice", f"the advice does not lead to the restored table: {result.error}")]
-        if shop(f"SELECT to_regclass('{RESTORED}')"):
-            if shop(ROWS.format(RESTORED)) != soak.table:
-                return [Finding("wrong verdict", f"{RESTORED} does not have the rows of its time")]
-            shop(f"{PUT_BACK}; DROP TABLE {RESTORED}")
+        if ask(f"SELECT to_regclass('{table.restored}')"):
+            if ask(ROWS.format(table.restored)) != self._soak.rows[table]:
+                return [Finding("wrong verdict", f"{table.restored} does not have the rows of its time")]
+            ask(table.put_back)
         return []
 
 
@@ -195,10 +234,11 @@ def target(reading: Reading) -> str:
 def hosts_by_role(machines: Machines, primary: str) -> dict[str, list[str]]:
     """``near``: the standby in the primary's region, if there is one. ``region``: all hosts of that region."""
     lab = machines.lab
-    region = lab.variable(primary, "resilience_region")
-    beside = [host for host in machines.hosts if lab.variable(host, "resilience_region") == region]
+    regions = {host: lab.variable(host, "resilience_region") for host in machines.hosts}
+    beside = [host for host in regions if regions[host] == regions[primary]]
     near, far = sorted(set(lab.members) - {primary}, key=lambda member: (member not in beside, member))
     return {
         "primary": [primary], "near": [near], "far": [far], "region": beside, "repository": lab.group("repositories"),
         "store": lab.group("stores"), "observer": lab.group("observers"),
+        "region b": [host for host in regions if regions[host] == "b"],
     }  # fmt: skip

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from judge import MONEY, Reading, Run, Transfer, findings
+from judge import MONEY, Reading, Run, Transfer, findings, of_service
 
 #: The readings are at 10 and at 100. The primary changes between 40 and 50.
 TRANSFERS = [
@@ -44,6 +44,8 @@ def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
         (replace(FAILOVER, accepted=True), "old early new", ["lost", "wrong verdict"]),
         (replace(FAILOVER, accepted=True), "early late new last", ["lost", "wrong verdict"]),
         (replace(FAILOVER, accepted=True, passed=False, refused=True), "old early new last", ["lost"]),
+        (replace(FAILOVER, accepted=True, kept_until=30), "old early new last", []),
+        (replace(FAILOVER, accepted=True, kept_until=30), "old new last", ["lost", "wrong verdict"]),
         (RESTORE, "old new last", []),
         (RESTORE, "old last", ["lost", "wrong verdict"]),
         (RESTORE, "new last", ["lost", "wrong verdict"]),
@@ -83,3 +85,21 @@ def test_each_member_has_all_money_and_its_content() -> None:
     assert kinds(replace(right, money={"a": (MONEY, 2)}))[0] == "money"
     assert kinds(replace(right, content={"a": "other"}))[0] == "content"
     assert kinds(right, replace(FAILOVER, passed=False, refused=True, changed=("a",))) == ["refusal"]
+
+
+@pytest.mark.parametrize(
+    ("run", "acks", "found"),
+    [
+        (Run("switchover", 30, 90, passed=True, alone=True, calm=True), [35, 60, 89], []),
+        (Run("switchover", 30, 90, passed=False, alone=True, calm=True), [35, 70, 89], ["outage"]),
+        (Run("rotate_passwords", 30, 90, passed=False, alone=True, calm=True), [35, 50], ["outage"]),
+        (Run("switchover", 30, 90, passed=True, alone=True), [35, 70, 89], []),
+        (Run("restore", 30, 90, passed=True, alone=True, calm=True), [35, 89], []),
+        (Run("failover", 30, 90, passed=True, alone=True), [35, 120], ["wrong verdict"]),
+        (Run("failover", 30, 90, passed=True), [35, 120], []),
+    ],
+)
+def test_clients_commit_during_planned_work_and_after_a_recovery(run: Run, acks: list[int], found: list[str]) -> None:
+    direct = [Transfer(f"pg-a1-{second}", second, second) for second in range(1, 130)]
+    through_gateway = [Transfer(f"observer-{second}", second, second) for second in acks]
+    assert [one.kind for one in of_service(direct + through_gateway, [run])] == found
