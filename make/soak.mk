@@ -6,10 +6,17 @@ HOURS ?= 1
 SEED ?= 1
 # Play only these steps, for example STEPS="off primary; failover". With SHORTEN=1, leave out those that a finding does not need.
 STEPS ?=
+# The faults of tests/soak/old_faults.yml that soak-old-faults brings back.
+FAULTS ?= all
 
-.PHONY: soak
+SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak
+
+.PHONY: soak soak-old-faults
 
 soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
 	scripts/debian_packages.sh vde-switch vde-wirefilter xfsprogs
-	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak/soak.py \
-	  --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten)
+	$(SOAK)/soak.py --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
+	  $(if $(WITHOUT_REPAIR),--without-repair)
+
+soak-old-faults: setup ## Take repairs out, one at a time, and record whether the soak finds each fault in 30 minutes. SEED=100
+	$(SOAK)/old_faults.py --seed $(SEED) $(FAULTS)

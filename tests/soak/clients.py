@@ -18,6 +18,19 @@ TELLER = Path(__file__).with_name("teller.py")
 BANK = "dbname=bank user=bank password=bank"
 GATEWAY = "host=observer port=6432 sslmode=require"
 SHOP = f"psql -Xq '{GATEWAY} dbname=shop user=shop password=shop'"
+#: It reads and answers, but its target takes nothing, so it confirms nothing.
+CONSUMER = """
+import psycopg2.extras, time
+cursor = psycopg2.connect("dbname=bank", connection_factory=psycopg2.extras.LogicalReplicationConnection).cursor()
+try:
+    cursor.create_replication_slot("behind", output_plugin="test_decoding")
+except psycopg2.errors.DuplicateObject:
+    pass
+cursor.start_replication("behind")
+while True:
+    cursor.read_message() or time.sleep(0.1)
+    cursor.send_feedback(flush_lsn=1, force=True)
+"""
 #: By client: the role of its host, and what it repeats.
 NUISANCES = {
     "migration": (
@@ -28,14 +41,8 @@ NUISANCES = {
         ),
     ),
     "bulk_load": ("observer", f"seq 100000 | {SHOP} -c 'TRUNCATE import' -c 'COPY import (n) FROM STDIN'"),
-    "report": ("near", "psql -Xq shop -c 'SELECT count(*), pg_sleep(45) FROM turnover, import, visit'"),
-    "consumer": (
-        "primary",
-        (
-            "psql -Xq bank -c \"SELECT pg_create_logical_replication_slot('behind', 'test_decoding')\";"
-            " pg_recvlogical --dbname=bank --slot=behind --start --file=- --no-loop | sleep 60"
-        ),
-    ),
+    "report": ("near", "psql -Xq shop -c 'SELECT count(*), pg_sleep(120) FROM turnover, import, visit'"),
+    "consumer": ("primary", f"python3 -c '{CONSUMER}'"),
     "open_transaction": ("observer", f"{SHOP} -c BEGIN -c 'INSERT INTO visit DEFAULT VALUES' -c '\\! sleep 40'"),
 }
 RESTART_SECONDS = 3

@@ -53,6 +53,11 @@ def parsed(text: str) -> list[Step]:
     return steps
 
 
+def counts(step: Step) -> bool:
+    """Whether it is a fault, an operation or a mistake."""
+    return step.verb not in ("client", "delay", "wait", *ENDS.values())
+
+
 def drawn(seed: int, number: int) -> list[Step]:
     """A round: clients, then two or three episodes. No episode repairs the cluster before the next one begins."""
     dice = random.Random(f"{seed}/{number}")
@@ -61,7 +66,7 @@ def drawn(seed: int, number: int) -> list[Step]:
     # At most one disk is lost, before any failover has reduced the number of copies.
     if dice.random() < 0.2:
         steps += dice.choice([lost_disk, mistake])(dice)
-    if dice.random() < 0.4:
+    if dice.random() < 0.5:
         steps += planned(dice)
     for episode in dice.sample([lost_primary, lost_primary, operation, fault, fault, blackout], dice.randint(2, 3)):
         steps += episode(dice)
@@ -88,7 +93,8 @@ def lost_primary(dice: random.Random) -> list[Step]:
 def planned(dice: random.Random) -> list[Step]:
     """An operation on a cluster whose members are healthy."""
     hangs = [Step(0, "freeze", ("store",))] if dice.random() < 0.3 else []
-    return [*hangs, operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7])), Step(0, "wait")]
+    begin = operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7]))
+    return [*hangs, begin, Step(0, "wait")]
 
 
 def operation(dice: random.Random, name: str = "") -> list[Step]:

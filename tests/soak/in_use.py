@@ -18,6 +18,8 @@ SCHEMA = Path(__file__).with_suffix(".sql")
 PACKAGES = ["postgresql-17-cron", "postgresql-17-postgis-3", "postgresql-17-timescaledb"]
 INVENTORY = {
     "postgresql_wal_level": "logical",
+    # Reports on the standbys are long.
+    "postgresql_standby_delay_seconds": 300,
     "postgresql_settings": {
         "shared_preload_libraries": "timescaledb,pg_cron",
         "cron.use_background_workers": "on",
@@ -25,23 +27,24 @@ INVENTORY = {
     },
 }
 INVENTORY_FILE = Path("group_vars/all/in_use.json")
-SUBNETS = {"manual": "198.19.64.0/20", "patroni": "198.19.80.0/20"}
+SUBNETS = {"manual": "198.19.64.0/20", "patroni": "198.19.80.0/20", "unrepaired": "198.19.48.0/20"}
 #: The tests' own runs pass this file. The operator's commands must find it in the inventory.
 TIMERS = TOP / "extensions/molecule/vars/timers.yml"
 
 
 class LabInUse(SavedLab):
-    """Each engine has a lab of its own, so that both can run at the same time."""
+    """Labs with different names can run at the same time."""
 
     @classmethod
-    def with_engine(cls, engine: str) -> SavedLab:
-        name = f"soak-{engine}"
+    def named(cls, own: str, engine: str) -> SavedLab:
+        """:param own: a key of ``SUBNETS``."""
+        name = f"soak-{own}"
         folder = TOP / "build" / "soak"
         folder.mkdir(parents=True, exist_ok=True)
         return cls.of({
-            **FRESH, **INVENTORY, "lab_name": name, "lab_subnet": SUBNETS[engine], "lab_directory": str(folder / name),
+            **FRESH, **INVENTORY, "lab_name": name, "lab_subnet": SUBNETS[own], "lab_directory": str(folder / name),
             "lab_packages": f"{{{{ lab_packages_always + {PACKAGES} }}}}", "resilience_ha_engine": engine,
-            "resilience_evidence_directory": str(folder / f"evidence-{engine}"),
+            "resilience_evidence_directory": str(folder / f"evidence-{own}"),
             "schema": hashlib.sha256(SCHEMA.read_bytes()).hexdigest(),
         })  # fmt: skip
 

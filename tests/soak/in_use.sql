@@ -49,6 +49,8 @@ CREATE TABLE purchase (id int, day date, party int REFERENCES party, state state
 CREATE TABLE purchase_2024 PARTITION OF purchase FOR VALUES FROM ('2024-01-01') TO ('2025-01-01') TABLESPACE history;
 CREATE TABLE purchase_2025 PARTITION OF purchase FOR VALUES FROM ('2025-01-01') TO ('2026-01-01');
 CREATE TABLE purchase_later PARTITION OF purchase DEFAULT;
+-- Not truly immutable, like many such functions: its result depends on the time zone.
+CREATE FUNCTION day_of(at timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN at::date; END';
 CREATE TABLE item (
   id int PRIMARY KEY,
   purchase int,
@@ -56,6 +58,8 @@ CREATE TABLE item (
   pieces int,
   price price,
   total numeric GENERATED ALWAYS AS (pieces * price) STORED,
+  packed timestamptz DEFAULT '2025-03-03 20:00+00',
+  packed_day date GENERATED ALWAYS AS (day_of(packed)) STORED,
   FOREIGN KEY (purchase, day) REFERENCES purchase ON DELETE CASCADE
 );
 INSERT INTO party (name, mail) SELECT (ARRAY['Åsa', 'Örjan', 'Zora'])[1 + n % 3], n || '@example.org' FROM generate_series(1, 500) AS n;

@@ -17,19 +17,9 @@ MONEY = 200 * 1000
 #: Kinds of findings that no run may end with the verdict passed.
 ABOUT_DATA = ("lost", "returned", "money", "content", "two primaries")
 
-#: Operations that promise to keep clients served, and the longest pause in seconds. The machine may be busy.
-PLANNED = (
-    "backup",
-    "configure",
-    "failback",
-    "restore_commit",
-    "restore_table",
-    "rotate",
-    "site",
-    "switchover",
-    "verify",
-)
-PAUSE_SECONDS = 30
+#: How the operations begin that promise to keep clients served, and the longest pause on a busy machine.
+PLANNED = ("backup", "configure", "failback", "restore_", "rotate_", "site", "switchover", "verify")
+PAUSE_SECONDS = 20
 #: Operations that pass only if clients commit.
 RECOVERIES = ("failback", "failover", "restore", "switchover")
 #: The ids of transfers through the gateway begin with this.
@@ -98,7 +88,7 @@ def findings(transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t
         *of_members(readings[0], readings[-1]),
         *of_refusals(runs),
     ]
-    passed = sorted({run.playbook for run in runs if run.passed} - {"status", "detect"})
+    passed = sorted({run.playbook for run in runs if run.passed})
     if passed and any(one.kind in ABOUT_DATA for one in found):
         found.append(Finding("wrong verdict", f"{', '.join(passed)} passed"))
     return found
@@ -181,7 +171,7 @@ def of_service(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.Iter
         pause = max(end - begin for begin, end in itertools.pairwise(moments))
         if run.calm and run.playbook.startswith(PLANNED) and pause > PAUSE_SECONDS:
             yield Finding("outage", f"no client committed for {pause:.0f} s during {run.playbook}")
-        served = any(abs(one - run.ended) < PAUSE_SECONDS / 2 for one in acks)
+        served = any(abs(one - run.ended) < PAUSE_SECONDS for one in acks)
         if run.alone and run.passed and run.playbook in RECOVERIES and not served:
             yield Finding("wrong verdict", f"{run.playbook} passed, but no client committed")
 

@@ -121,7 +121,7 @@ class OnCall:
         own, others_run = self._disturbances, bool(self._running)
         before, begun = self._state(), time.time()
         code, output = self._output(command, log)
-        ended, refused = time.time(), code != 0 and "Nothing was changed." in output[-2000:]
+        ended, refused = time.time(), code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"
         changed = differences(before, self._state()) if refused else ()
         alone = own == self._disturbances and not others_run
         target, age = TARGET.search(command), LOSS.search(output)

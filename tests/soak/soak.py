@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import json
+import math
 import sys
 import time
 import typing as t
@@ -18,29 +18,30 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import histories
+import record
 from clients import Tellers
 from histories import Step
-from in_use import SUBNETS, LabInUse
+from in_use import LabInUse
 from judge import Finding
 from lab_hosts import TOP, eventually
 from machines import Machines
 from saved_lab import HEALTHY_SECONDS, SavedLab, fingerprint, serves
 from soaking import Round, Soak
 
-RECORD = Path(__file__).with_name("record.jsonl")
-
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--engine", choices=SUBNETS, default="manual")
+    parser.add_argument("--engine", choices=("manual", "patroni"), default="manual")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time")
     parser.add_argument("--steps", help="play these steps once, and record nothing")
     parser.add_argument("--shorten", action="store_true", help="find the fewest of these steps with the same finding")
+    parser.add_argument("--without-repair", action="store_true", help="use a third lab, and end at the first finding")
     given = parser.parse_args()
-    saved = LabInUse.with_engine(given.engine)
+    saved = LabInUse.named("unrepaired" if given.without_repair else given.engine, given.engine)
     if not given.steps:
-        return int(soak_for(given.hours, saved, given.engine, given.seed) > 0)
+        most = 1 if given.without_repair else math.inf
+        return int(soak_for(given.hours, saved, given.engine, given.seed, most_findings=most) > 0)
     steps = histories.parsed(given.steps)
     found = alone(saved, steps)
     if found and given.shorten:
@@ -49,20 +50,24 @@ def main() -> int:
     return int(bool(found))
 
 
-def soak_for(hours: float, saved: SavedLab, engine: str, seed: int) -> int:
+def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_findings: float) -> int:
     """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab."""
     saved.ensure()
-    product, end, failed = fingerprint(TOP, {}), time.monotonic() + hours * 3600, 0
-    number = sum((row["engine"], row["seed"]) == (engine, seed) for row in recorded())
-    while time.monotonic() < end:
+    product, begin, failed = fingerprint(TOP, {}), time.monotonic(), 0
+    number = sum((row["engine"], row["seed"]) == (engine, seed) for row in record.rows() if "old_fault" not in row)
+    end = begin + hours * 3600
+    while time.monotonic() < end and failed < most_findings:
         with started(saved) as soak:
             found: list[Finding] = []
             while not found and time.monotonic() < end:
                 number += 1
                 steps = histories.drawn(seed, number)
                 found = played(soak, steps, f"{engine}-{seed}-{number}")
-                record(engine=engine, seed=seed, round=number, product=product, steps=histories.written(steps),
-                       findings=[one._asdict() for one in found])  # fmt: skip
+                record.add({
+                    "engine": engine, "seed": seed, "round": number, "product": product,
+                    "steps": histories.written(steps), "minutes": round((time.monotonic() - begin) / 60, 1),
+                    "findings": [one._asdict() for one in found],
+                })  # fmt: skip
             failed += bool(found)
     print(f"{failed} rounds had a finding. Seed {seed} continues with round {number + 1}.")
     return failed
@@ -92,16 +97,6 @@ def played(soak: Soak, steps: list[Step], name: str) -> list[Finding]:
     found = Round(soak, TOP / folder).play(steps)
     print(f"{name}: {'; '.join(one.kind for one in found) or 'no finding'}: {folder}/timeline.md", flush=True)
     return found
-
-
-def recorded() -> list[dict[str, t.Any]]:
-    return [json.loads(line) for line in RECORD.read_text(encoding="utf-8").splitlines()] if RECORD.exists() else []
-
-
-def record(**row: t.Any) -> None:
-    with RECORD.open("a", encoding="utf-8") as file:
-        # Errors name files of this checkout.
-        print(json.dumps(row, ensure_ascii=False).replace(f"{TOP}/", ""), file=file)
 
 
 if __name__ == "__main__":

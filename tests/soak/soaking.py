@@ -149,44 +149,49 @@ class Round:
         return found
 
     def _do(self, step: Step) -> None:
-        command = self._on_call.command
-        hosts = [host for role in step.targets for host in self._hosts.get(role, ())]
         match step.verb:
             case "wait":
                 self._wait()
-            case "cancel":
-                self._on_call.disturb()
-                self._on_call.cancel()
             case "delay":
                 self._until_judged.enter_context(self._machines.delay(*self._hosts["region b"]))
             case "client":
-                clients.start_nuisance(
-                    self._machines, *self._hosts[clients.NUISANCES[step.targets[0]][0]], *step.targets
-                )
+                [host] = self._hosts[clients.NUISANCES[step.targets[0]][0]]
+                clients.start_nuisance(self._machines, host, *step.targets)
             case "mistake":
                 table, primary = TABLES[step.targets[0]], self._machines.primary() or self._hosts["primary"][0]
                 self._machines.sql(primary, table.mistake, table.database, seconds=10)
             case "advice":
-                self._start(self._on_call.follow, command("detect"))
-            case "restore":
-                reading = self._soak.readings[max(0, len(self._soak.readings) - 1 - int(step.targets[0]))]
-                asked = {"restore_type": "time", "restore_target": target(reading)}
-                self._start(self._on_call.run, command("restore", **asked))
-            case "restore_table":
-                self._start(self._on_call.run, self._restore_table(TABLES[step.targets[0]]))
+                self._start(self._on_call.follow, self._on_call.command("detect"))
             case verb if verb in histories.OPERATIONS:
-                self._start(self._operate, f"{command(verb)} {self._soak.changes.prepare(verb, *step.targets)}")
-            case fault:
-                if step.targets != ("store",):
-                    self._on_call.disturb()
-                getattr(self._machines, fault)(*hosts)
+                self._start(self._operate, self._command(step))
+            case _fault:
+                self._break(step)
+
+    def _break(self, step: Step) -> None:
+        if step.targets != ("store",):
+            self._on_call.disturb()
+        if step.verb == "cancel":
+            self._on_call.cancel()
+        else:
+            getattr(self._machines, step.verb)(*(host for role in step.targets for host in self._hosts[role]))
+
+    def _command(self, step: Step) -> str:
+        if step.verb == "restore":
+            reading = self._soak.readings[max(0, len(self._soak.readings) - 1 - int(step.targets[0]))]
+            return self._on_call.command("restore", restore_type="time", restore_target=target(reading))
+        if step.verb == "restore_table":
+            return self._restore_table(TABLES[step.targets[0]])
+        return f"{self._on_call.command(step.verb)} {self._soak.changes.prepare(step.verb, *step.targets)}"
 
     def _start(self, work: t.Callable[[str], object], command: str) -> None:
         self._begun_runs.append(self._background.submit(work, command))
 
     def _operate(self, command: str) -> None:
-        if self._on_call.run(command).passed:
-            self._soak.changes.finish(name_of(command))
+        if not self._on_call.run(command).passed:
+            return
+        self._soak.changes.finish(name_of(command))
+        if name_of(command) == "rotate_repository_key":
+            self._on_call.run(self._on_call.command("verify"))
 
     def _wait(self) -> None:
         for run in self._begun_runs:

@@ -90,7 +90,7 @@ def test_each_member_has_all_money_and_its_content() -> None:
 @pytest.mark.parametrize(
     ("run", "acks", "found"),
     [
-        (Run("switchover", 30, 90, passed=True, alone=True, calm=True), [35, 60, 89], []),
+        (Run("switchover", 30, 90, passed=True, alone=True, calm=True), [35, 53, 71, 89], []),
         (Run("switchover", 30, 90, passed=False, alone=True, calm=True), [35, 70, 89], ["outage"]),
         (Run("rotate_passwords", 30, 90, passed=False, alone=True, calm=True), [35, 50], ["outage"]),
         (Run("switchover", 30, 90, passed=True, alone=True), [35, 70, 89], []),
