@@ -89,6 +89,11 @@ unread:
   returned: success
   type: list
   elements: str
+left_out_repositories:
+  description: The numbers of the repositories that this member has stopped archiving to, since a recovery.
+  returned: success
+  type: list
+  elements: int
 silent_repositories:
   description: The numbers of the repositories that did not answer.
   returned: O(repositories=true)
@@ -116,10 +121,10 @@ def main() -> None:
         supports_check_mode=True,
     )
     try:
-        member = armed.member(module.params["descriptor"])
+        member, config = armed.member(module.params["descriptor"]), Path(module.params["config"])
         facts = serving_facts.read(member, run=run)
+        facts["left_out_repositories"] = serving_facts.left_out_repositories(config)
         if module.params["repositories"]:
-            config = Path(module.params["config"])
             facts["silent_repositories"] = serving_facts.silent_repositories(member, config, run=run)
     except ResilienceError as error:
         module.fail_json(**error.as_result())

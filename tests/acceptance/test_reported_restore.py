@@ -68,6 +68,7 @@ def test_a_restore_needs_neither_the_object_store_nor_todays_settings(fresh_lab:
         "0"
     }
 
+    assert "Next: run the playbook rejoin" in lab.play("status", tmp_path).said
     passed(lab, "rejoin", tmp_path)
     assert not any("# lost" in lab.said(member, "cat /etc/pgbackrest.conf") for member in lab.members)
 

@@ -55,6 +55,8 @@ RESTORE_TEST = re.compile(r"repository \d+: a backup was restored")
 OTHER_TIMELINE = re.compile(r"repository \d+: no timeline is (foreign|newer)")
 #: End of the name of a member's check by :func:`serving_checks`.
 CAN_SERVE = " can serve as primary"
+#: Name of a check by :func:`left_out_checks`.
+LEFT_OUT = re.compile(r"\S+ archives to repository (\d+)")
 
 Facts = t.Mapping[str, t.Any]
 
@@ -115,6 +117,7 @@ def judge(
     restored, awaited = verification_checks(window, forecast, now, verification_days)
     # Client writes come first. The other checks decide ``recoverable``.
     needed = [clients.check(), *cluster_checks(cluster), *repository_checks(cluster, window), *restored]
+    needed += left_out_checks(Serving(serving))
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -191,6 +194,14 @@ def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]
         elif found["unread"]:
             said = f"resilience_reader cannot read these databases on {name}: {listed(found['unread'])}"
             yield Check(f"{name}{CAN_SERVE}", Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
+
+
+def left_out_checks(serving: Serving) -> t.Iterator[Check]:
+    """Report each repository that a member leaves out. A standby would do so after its promotion."""
+    for name, found in serving.read.items():
+        for repo in found.get("left_out_repositories", []):
+            said = f"{name} has not used repository {repo} since a recovery that went on without it"
+            yield Check(f"{name} archives to repository {repo}", Verdict.FAILED, said)
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -290,7 +301,9 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
         return None
     if window is not None and not window["windows"]:
         return "backup"
-    if "cluster_commits_unconfirmed" in wrong and "clients_can_write" not in wrong:
+    returned = {one["repo"] for one in (window or {}).get("windows", [])}
+    left_out = {int(found[1]) for found in map(LEFT_OUT.fullmatch, wrong) if found}
+    if ("cluster_commits_unconfirmed" in wrong or left_out & returned) and "clients_can_write" not in wrong:
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"

@@ -106,6 +106,11 @@ def unwaited(member: Facts, *, run: Runner) -> list[str]:
     return list(json.loads(LocalServer.of(member, run).value(UNWAITED)))
 
 
+def left_out_repositories(configuration: Path) -> list[int]:
+    """The repositories that a recovery has told this member not to archive to."""
+    return [repo for repo in lost_repository.left_out(owned_files.read(configuration) or "") if serves(repo)]
+
+
 def silent_repositories(member: Facts, configuration: Path, *, run: Runner) -> list[int]:
     """The repositories that this member archives to, and cannot read now."""
     client = Client(run, member["stanza"], member["os_user"], options=(f"--config={configuration}",))

@@ -143,8 +143,7 @@ def _configured() -> tuple[list[int], list[int]]:
         text = Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
     except OSError:
         return [], []
-    used = lost_repository.repositories(text)
-    return used, [n for n in lost_repository.repositories(text.replace(lost_repository.PREFIX, "")) if n not in used]
+    return lost_repository.repositories(text), lost_repository.left_out(text)
 
 
 def _read(

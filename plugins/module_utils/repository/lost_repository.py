@@ -68,6 +68,11 @@ def repositories(configuration: str) -> list[int]:
     )
 
 
+def left_out(configuration: str) -> list[int]:
+    """Return the numbers of the repositories that are commented out."""
+    return sorted({*repositories(configuration.replace(PREFIX, ""))} - {*repositories(configuration)})
+
+
 def demand_another(configuration: str, repo: int) -> None:
     """:raises InputError: there is no other repository, so WAL would not be archived."""
     others = [number for number in repositories(configuration) if serves(number) and number != repo]

@@ -277,3 +277,10 @@ def test_a_standby_that_lacks_a_library_prevents_a_yes() -> None:
     status = judged(serving=[*read, {"item": "pg-b1", "msg": "no route"}])
     assert (status["verdict"], status["unproven"]) == ("failed", ["pg-b1 can serve as primary"])
     assert wrong(status)["pg-a2 can serve as primary"][1].startswith("pg-a2 lacks the library hstore, so")
+
+
+def test_a_repository_that_a_member_leaves_out_needs_a_rejoin_once_it_is_back() -> None:
+    serving = [{"item": "pg-a2", "lacks": [], "unread": [], "left_out_repositories": [1]}]
+    status = judged(serving=serving)
+    assert (status["recoverable"], status["next_playbook"]) == ("failed", "rejoin")
+    assert judged(serving=serving, window=None)["next_playbook"] == "detect"
