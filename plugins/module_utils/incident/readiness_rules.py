@@ -200,7 +200,7 @@ def left_out_checks(serving: Serving) -> t.Iterator[Check]:
     """Report each repository that a member leaves out. A standby would do so after its promotion."""
     for name, found in serving.read.items():
         for repo in found.get("left_out_repositories", []):
-            said = f"{name} has not used repository {repo} since a recovery that went on without it"
+            said = f"{name} leaves out repository {repo} since a recovery, until it can reach it during a rejoin"
             yield Check(f"{name} archives to repository {repo}", Verdict.FAILED, said)
 
 
@@ -301,15 +301,21 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
         return None
     if window is not None and not window["windows"]:
         return "backup"
-    returned = {one["repo"] for one in (window or {}).get("windows", [])}
-    left_out = {int(found[1]) for found in map(LEFT_OUT.fullmatch, wrong) if found}
-    if ("cluster_commits_unconfirmed" in wrong or left_out & returned) and "clients_can_write" not in wrong:
+    needs_rejoin = "cluster_commits_unconfirmed" in wrong or _repository_is_back(wrong, window)
+    if needs_rejoin and "clients_can_write" not in wrong:
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
     if all(name.endswith(CAN_SERVE) for name in wrong):
         return "status"
     return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect"
+
+
+def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:
+    """Whether a repository answers that a member leaves out. A fault of the members comes first."""
+    left_out = {int(found[1]) for found in map(LEFT_OUT.fullmatch, wrong) if found}
+    answering = {one["repo"] for one in (window or {}).get("windows", [])}
+    return bool(left_out & answering) and not any(name.startswith("cluster") for name in wrong)
 
 
 def verification_line(one: Facts, now: datetime) -> dict[str, t.Any]:

@@ -284,3 +284,4 @@ def test_a_repository_that_a_member_leaves_out_needs_a_rejoin_once_it_is_back() 
     status = judged(serving=serving)
     assert (status["recoverable"], status["next_playbook"]) == ("failed", "rejoin")
     assert judged(serving=serving, window=None)["next_playbook"] == "detect"
+    assert judged(serving=serving, cluster={**CLUSTER, "verdict": "unknown"})["next_playbook"] == "detect"
