@@ -24,8 +24,8 @@ from labs import TOP, play
 #: What decides how the hosts are set up.
 PRODUCT = ("meta", "playbooks", "plugins", "roles", "extensions/molecule/vars/timers.yml")
 IMAGES = "localhost/fraiseql-resilience-saved"
-#: Podman cannot list its images while it removes those of another lab. The lock is on this file.
-ALONE = ("flock", __file__)
+#: Podman cannot list its images while it removes those of another lab, which may be of another checkout.
+ALONE = ("flock", "/run/lock/fraiseql-resilience-images")
 #: The backups in a copy age, and health checks warn about old backups.
 USABLE_SECONDS = 6 * 3600
 #: The standbys stream some seconds after the boot.

@@ -41,7 +41,13 @@ NUISANCES = {
         ),
     ),
     "bulk_load": ("observer", f"seq 100000 | {SHOP} -c 'TRUNCATE import' -c 'COPY import (n) FROM STDIN'"),
-    "report": ("near", "psql -Xq shop -c 'SELECT count(*), pg_sleep(120) FROM turnover, import, visit'"),
+    "report": (
+        "near",
+        (
+            "psql -Xq shop -c 'SET client_connection_check_interval = 1000'"
+            " -c 'SELECT count(*), pg_sleep(120) FROM turnover, visit, (SELECT FROM import LIMIT 1) AS loaded'"
+        ),
+    ),
     "consumer": ("primary", f"python3 -c '{CONSUMER}'"),
     "open_transaction": ("observer", f"{SHOP} -c BEGIN -c 'INSERT INTO visit DEFAULT VALUES' -c '\\! sleep 40'"),
 }
@@ -101,6 +107,7 @@ def start_nuisance(machines: Machines, host: str, name: str) -> None:
 
 
 def end_nuisances(machines: Machines) -> None:
+    """The consumer's slot stays, as it does when its owner forgets it."""
     for host in (*machines.lab.members, "observer"):
         argv = machines.inside(host, "systemctl stop 'nuisance-*'", user="root")
         subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, check=False, timeout=120)

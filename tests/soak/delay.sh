@@ -21,7 +21,7 @@ end_link() {
 case $verb in
 link)
   folder=$(mktemp --directory)
-  ip link show "$far" >/dev/null 2>&1 || ip link add "$far" up type bridge
+  ip link show "$far" >/dev/null 2>&1 || ip link add "$far" arp off up type bridge
   trap end_link EXIT
   vde_switch --daemon --pidfile "$folder/pid" --hub --tap "$bridge-a" --sock "$folder/hub" </dev/null >/dev/null
   wirefilter -v "$folder/hub:tap://$bridge-b" -d "$1" <&0 >/dev/null &
@@ -36,7 +36,7 @@ link)
 behind)
   for pid in $(podman container inspect --format '{{.State.Pid}}' "$@"); do
     [ "$pid" != 0 ] || continue
-    peer=$(nsenter --net --target "$pid" ip -oneline link show eth0 | sed -E 's/.*@if([0-9]+):.*/\1/')
+    peer=$(nsenter --net --target "$pid" ip -oneline link show eth0 | sed -E 's/.*@if([0-9]+):.*/\1/') || continue
     ip link set "$(ip -oneline link | sed -nE "s/^$peer: ([^@]+)@.*/\1/p")" master "$far"
   done
   ;;

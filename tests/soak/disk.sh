@@ -17,13 +17,13 @@ case $verb in
 own)
   mkdir -p "${image%/*}"
   mkfs.ext4 -q -m 0 -E nodiscard,assume_storage_prezeroed=1 -d "$folder" "$image" 8G
-  mount -o loop "$image" "$folder"
+  mount -o loop,discard "$image" "$folder"
   ;;
 lose_cache)
   xfs_io -x -c shutdown "$folder"
   umount --lazy "$folder"
   while [ -n "$(losetup --associated "$image")" ]; do sleep 0.1; done
-  mount -o loop "$image" "$folder"
+  mount -o loop,discard "$image" "$folder"
   ;;
 fill)
   touch "$folder/.full"

@@ -6,13 +6,14 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import subprocess
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lab_hosts import TOP, Lab
+from lab_hosts import TOP, Lab, eventually
 
 AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 #: What a member keeps on its disk beside its configuration.
@@ -23,10 +24,10 @@ DATA = "var/lib/postgresql/17/main"
 CUT_SECONDS = 1800
 #: Half of a round trip between the regions.
 DELAY_MILLISECONDS = 15
-#: Files that only a playbook changes. Patroni writes the configuration of PostgreSQL by itself.
+#: Files that only a playbook changes. Patroni writes PostgreSQL's files, and each start of PgBouncer its users.
 MANAGED = """
 find /etc/fraiseql-resilience /etc/haproxy /etc/patroni /etc/pgbackrest* /etc/pgbouncer /etc/systemd/system \
-  $(pgrep -f bin/[p]atroni >/dev/null || echo /etc/postgresql) ! -type d -printf '%p %T@\n'
+  $([ -e /etc/patroni/config.yml ] || echo /etc/postgresql) ! -type d ! -name userlist.txt -printf '%p %T@\n'
 ls -d /var/lib/postgresql/*/main*
 true
 """
@@ -43,13 +44,15 @@ class Machines:
         self.addresses = {host: f"{host}:{lab.variable(host, 'ansible_host')}" for host in self.hosts}
         self.name = self.containers[self.hosts[0]].removesuffix(f"-{self.hosts[0]}")
         self._delayed: list[str] = []
+        #: Until this time, hosts may undo the changes of an unfinished run by themselves.
+        self.undoing_until = 0.0
 
     def own_disks(self) -> None:
         """Restart each host on a disk that can be full, and that has a cache."""
         for hosts in (self.lab.members, self.hosts):
             self._podman("stop", hosts)
         self._disk("own", self.hosts)
-        self.on(*self.hosts)
+        self.end_faults()
 
     # Reading
 
@@ -89,7 +92,8 @@ class Machines:
     def off(self, *hosts: str) -> None:
         self._podman("kill", hosts)
         self._podman("wait", hosts)
-        self._disk("lose_cache", hosts)
+        # An object store keeps what it has acknowledged. The lab's one would not.
+        self._disk("lose_cache", set(hosts) - set(self.lab.group("stores")))
 
     def on(self, *hosts: str) -> None:
         self._podman("start", hosts)
@@ -152,10 +156,12 @@ class Machines:
         self.heal(*self.hosts)
         self.free(*self.hosts)
         self.on(*self.hosts)
+        for host in self.hosts:
+            eventually(functools.partial(self.lab.answers, host), seconds=300)
 
     def _boot_after(self, member: str, script: str) -> None:
         self.off(member)
-        self._on_disk(member, script)
+        self._on_disk(member, f"{script} && sync --file-system /var/lib")
         self.on(member)
 
     def _keep_delay(self) -> None:

@@ -42,7 +42,9 @@ def soaked(name: str, seed: int) -> list[record.Row]:
     asked = [f"SEED={seed}", f"HOURS={record.OLD_FAULT_MINUTES / 60}", "WITHOUT_REPAIR=1"]
     # A finding is what this run hopes for, and makes the command fail.
     subprocess.run(["make", "soak", *asked], cwd=CLONE, check=False)
-    return record.rows(own)
+    if not (rows := record.rows(own)):
+        raise SystemExit(f"The soak without the repair of {name} has played no round.")
+    return rows
 
 
 def edited(top: Path, edit: t.Mapping[str, str]) -> str:

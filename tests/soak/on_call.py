@@ -30,6 +30,8 @@ TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
 LOSS = re.compile(r"newest transaction, (\d+) s ago")
 #: Steps by hand that ask for the repair of a host or a link. They are done once the faults have ended.
 REPAIRS = ("mend", "mended", "called", "new_host", "hosts", "hosts_elsewhere")
+#: How the playbooks begin whose changes a host undoes unless they are confirmed in time.
+ON_TRIAL, TRIAL_SECONDS = ("configure", "rotate_", "site"), 300
 #: Timeout in seconds for one run.
 RUN_SECONDS = 900
 #: The longest chain of commands after one `status`.
@@ -57,7 +59,7 @@ class OnCall:
         self.faults_ended = False
         self._machines, self._folder, self._note = machines, folder, note
         self._running: set[int] = set()
-        self._disturbances = 0
+        self._disturbances = self._begun = 0
 
     def command(self, playbook: str, **variables: str) -> str:
         given = {"cluster": "lab", "confirm": "lab", "evidence_directory": str(self._folder / "evidence"), **variables}
@@ -118,11 +120,14 @@ class OnCall:
     def _watched(self, playbook: str, command: str, log: Path) -> tuple[int, str]:
         """Run a command that may change the cluster, and note what the judge needs."""
         self.disturb()
-        own, others_run = self._disturbances, bool(self._running)
+        own, others_run = self._disturbances, self._begun > len(self.runs)
+        self._begun += 1
         before, begun = self._state(), time.time()
         code, output = self._output(command, log)
         ended, refused = time.time(), code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"
-        changed = differences(before, self._state()) if refused else ()
+        changed = differences(before, self._state()) if refused and begun > self._machines.undoing_until else ()
+        if code and not refused and playbook.startswith(ON_TRIAL):
+            self._machines.undoing_until = ended + TRIAL_SECONDS
         alone = own == self._disturbances and not others_run
         target, age = TARGET.search(command), LOSS.search(output)
         self.runs.append(Run(

@@ -206,8 +206,6 @@ class Round:
         self._on_call.disturb()
         self._machines.end_faults()
         clients.end_nuisances(self._machines)
-        for host in self._machines.hosts:
-            eventually(functools.partial(self._machines.lab.answers, host), seconds=300)
         self._on_call.faults_ended = True
 
     def _judged(self) -> list[Finding]:
