@@ -70,6 +70,8 @@ def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_find
                 })  # fmt: skip
             failed += bool(found)
     print(f"{failed} rounds had a finding. Seed {seed} continues with round {number + 1}.")
+    print(f"This product so far: {record.of_product(record.rows(), product)}")
+    print(f"Old faults that were found: {record.old_faults_found(record.rows())}")
     return failed
 
 
