@@ -47,13 +47,13 @@ class Reading:
     """What the members had after ``time``.
 
     ``money``: by member, the sum of all accounts, and how many accounts differ from their transfers. ``content``: by
-    member, a hash of everything that no client changes.
+    member, the lines of a dump of everything that no client changes.
     """
 
     time: float
     transfers: frozenset[str]
     money: t.Mapping[str, tuple[int, int]]
-    content: t.Mapping[str, str]
+    content: t.Mapping[str, frozenset[str]]
 
 
 @dataclass(frozen=True)
@@ -187,5 +187,7 @@ def of_members(first: Reading, now: Reading) -> t.Iterator[Finding]:
         if (money, differing) != (MONEY, 0):
             yield Finding("money", f"{member} has {money} of {MONEY}; {differing} accounts differ from their transfers")
     for member, content in now.content.items():
-        if content != first.content[member]:
-            yield Finding("content", f"{member} has other content than at the beginning")
+        before = first.content[member]
+        if content != before:
+            text = f"{member} has lost {sorted(before - content)[:3]}, and gained {sorted(content - before)[:3]}"
+            yield Finding("content", f"{len(before ^ content)} lines of a dump differ: {text}")

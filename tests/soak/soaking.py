@@ -31,7 +31,7 @@ SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)
 """
 #: Sorted, because a restored table may have its rows in another order. pg_dump writes a new key into each dump.
 CONTENT = """
-for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | md5sum
+for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | uniq -c
 """
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: A member that `status` calls healthy has caught up within this time.
@@ -104,7 +104,7 @@ class Soak:
             raise Unhealthy(f"only {self.ask(primary, follow).split()} follow {primary}")
         sums = {member: self.ask(member, MONEY, "bank").split("|") for member in members}
         money = {member: (int(total), int(differing)) for member, (total, differing) in sums.items()}
-        content = {member: self.machines.said(member, CONTENT) or "" for member in members}
+        content = {member: frozenset((self.machines.said(member, CONTENT) or "").splitlines()) for member in members}
         if not all(content.values()):
             raise Unhealthy(f"pg_dump fails on {[member for member in members if not content[member]]}")
         return Reading(now, transfers, money, content)

@@ -25,7 +25,7 @@ KILLED = replace(RESTORE, passed=False)
 
 
 def reading(time: float, ids: str) -> Reading:
-    return Reading(time, frozenset(ids.split()), {"a": (MONEY, 0)}, {"a": "hash"})
+    return Reading(time, frozenset(ids.split()), {"a": (MONEY, 0)}, {"a": frozenset({"row"})})
 
 
 def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
@@ -83,7 +83,7 @@ def test_each_member_has_all_money_and_its_content() -> None:
     right = reading(100, "old early late new last")
     assert kinds(replace(right, money={"a": (MONEY - 1, 0)}))[0] == "money"
     assert kinds(replace(right, money={"a": (MONEY, 2)}))[0] == "money"
-    assert kinds(replace(right, content={"a": "other"}))[0] == "content"
+    assert kinds(replace(right, content={"a": frozenset({"other"})}))[0] == "content"
     assert kinds(right, replace(FAILOVER, passed=False, refused=True, changed=("a",))) == ["refusal"]
 
 
