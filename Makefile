@@ -21,7 +21,7 @@ PROTECTED = $(RESILIENCE_LAB)/protected-$(ENGINE)
 
 # Debian packages that a minimal installation of Debian 12 or 13 does not include. runc supports cgroup v1 and v2, crun only v2.
 PACKAGES := curl git iproute2 iptables mmdebstrap debian-archive-keyring netavark nftables openssh-client openssl podman \
-  prometheus prometheus-alertmanager python3 python3-venv rsync runc shellcheck util-linux zstd
+  prometheus prometheus-alertmanager python3 python3-venv rsync runc shellcheck util-linux xfsprogs zstd
 
 .PHONY: help setup lab-up lab-down clean
 

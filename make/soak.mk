@@ -14,7 +14,7 @@ SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(C
 .PHONY: soak soak-old-faults
 
 soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
-	scripts/debian_packages.sh vde-switch vde-wirefilter xfsprogs
+	scripts/debian_packages.sh vde-switch vde-wirefilter
 	$(SOAK)/soak.py --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
 	  $(if $(WITHOUT_REPAIR),--without-repair)
 

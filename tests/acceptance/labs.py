@@ -32,7 +32,9 @@ FRESH = {
 }  # fmt: skip
 
 
-def play(playbook: str, inventory: str, lab: dict[str, t.Any], *options: str) -> None:
+def play(playbook: str | Path, inventory: str, lab: dict[str, t.Any], *options: str) -> None:
+    """:param playbook: a name in the collection, or a file."""
+    path = playbook if isinstance(playbook, Path) else f"fraiseql.resilience.{playbook}"
     variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
-    command = [PLAYBOOK, "-i", inventory, *variables, f"fraiseql.resilience.{playbook}", *options]
+    command = [PLAYBOOK, "-i", inventory, *variables, path, *options]
     subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)

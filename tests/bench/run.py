@@ -55,6 +55,7 @@ import results
 import rounds
 import runbooks
 import slow_series
+import soaked
 import verify_standard
 import window
 from lab_hosts import Lab
@@ -102,6 +103,8 @@ MEASUREMENTS = {
     "reported": Measurement(ours=reported.cases_handled, reference=reported.cases, rounds=1, here=True),
     "missing_parts": Measurement(ours=reported.cells_right, reference=reported.cells, rounds=1, here=True),
     "switchover_obstacles": Measurement(ours=reported.longest_outage, rounds=1, here=True),
+    "soak": Measurement(ours=soaked.steps, rounds=1, here=True),
+    "old_faults": Measurement(ours=soaked.old_faults_found, reference=soaked.old_faults_tried, rounds=1, here=True),
     "configure": Measurement(ours=bad_changes.without_a_change, rounds=3),
     "passwords": Measurement(ours=rounds.passwords, rounds=3),
     "controls": Measurement(ours=rounds.controls, rounds=10),

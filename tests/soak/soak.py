@@ -23,7 +23,7 @@ from clients import Tellers
 from histories import Step
 from in_use import LabInUse
 from judge import Finding
-from lab_hosts import TOP, eventually
+from lab_hosts import TOP, Lab, eventually
 from machines import Machines
 from saved_lab import HEALTHY_SECONDS, SavedLab, fingerprint, serves
 from soaking import Round, Soak
@@ -84,13 +84,19 @@ def alone(saved: SavedLab, steps: list[Step]) -> list[Finding]:
 def started(saved: SavedLab) -> t.Iterator[Soak]:
     saved.ensure()
     try:
-        machines = Machines(saved.restore())
-        machines.own_disks()
-        assert eventually(lambda: serves(machines.lab), seconds=HEALTHY_SECONDS), "the lab does not serve on its disks"
-        with Tellers(machines) as tellers:
-            yield Soak(machines, tellers)
+        with with_tellers(saved.restore()) as soak:
+            yield soak
     finally:
         saved.remove_lab()
+
+
+@contextlib.contextmanager
+def with_tellers(lab: Lab) -> t.Iterator[Soak]:
+    machines = Machines(lab)
+    machines.own_disks()
+    assert eventually(lambda: serves(lab), seconds=HEALTHY_SECONDS), "the lab does not serve on its disks"
+    with Tellers(machines) as tellers:
+        yield Soak(machines, tellers)
 
 
 def played(soak: Soak, steps: list[Step], name: str) -> list[Finding]:

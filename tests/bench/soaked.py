@@ -1,0 +1,26 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Count what `make soak` and `make soak-old-faults` have recorded."""
+
+from __future__ import annotations
+
+import record
+from rounds import TOP, Bench, RoundFailed, Samples
+from saved_lab import fingerprint
+
+
+def steps(_bench: Bench) -> Samples:
+    """:raises RoundFailed: the present files of the product have not been soaked with both engines."""
+    counted = record.of_product(record.rows(), fingerprint(TOP, {}))
+    if not counted["steps"]:
+        raise RoundFailed("no steps without a finding are recorded for both engines. Next: make soak ENGINE=patroni")
+    return {f"soak_{name}": count for name, count in counted.items()}
+
+
+def old_faults_found(_bench: Bench) -> Samples:
+    return {"soak_old_faults_found": sum(record.old_faults_found(record.rows()).values())}
+
+
+def old_faults_tried(_bench: Bench) -> Samples:
+    return {"soak_old_faults_found": len(record.old_faults_found(record.rows()))}
