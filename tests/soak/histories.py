@@ -19,9 +19,9 @@ HOSTS = (*MEMBERS, "repository", "store", "observer")
 CLIENTS = ("migration", "bulk_load", "report", "consumer", "open_transaction")
 #: With their weights.
 OPERATIONS = {
-    "switchover": 12, "restore": 8, "restore_table": 5, "failback": 4, "rejoin": 3, "backup": 3, "failover": 2,
+    "switchover": 14, "restore": 10, "restore_table": 3, "failback": 3, "rejoin": 2, "backup": 2, "failover": 2,
     "configure": 2, "verify": 1, "restore_commit": 1, "site": 1, "rotate_certificates": 1, "rotate_passwords": 1,
-    "rotate_repository_key": 1,
+    "rotate_repository_key": 2,
 }  # fmt: skip
 TABLES = ("item", "purchase", "reading")
 #: A restore goes back this many rounds before the beginning of its own.
@@ -59,15 +59,12 @@ def counts(step: Step) -> bool:
 
 
 def drawn(seed: int, number: int) -> list[Step]:
-    """A round: clients, then two or three episodes. No episode repairs the cluster before the next one begins."""
+    """A round: clients, planned work, then two or three episodes. Nobody repairs the cluster between the episodes."""
     dice = random.Random(f"{seed}/{number}")
     steps = [Step(0, "delay")] if dice.random() < 0.25 else []
-    steps += [Step(0, "client", (name,)) for name in dice.sample(CLIENTS, dice.randint(0, 3))]
-    # At most one disk is lost, before any failover has reduced the number of copies.
-    if dice.random() < 0.2:
-        steps += dice.choice([lost_disk, mistake])(dice)
-    if dice.random() < 0.5:
-        steps += planned(dice)
+    steps += [Step(0, "client", (name,)) for name in CLIENTS if dice.random() < 0.65]
+    for episode, chance in ((mistake, 0.5), (planned, 1), (planned, 0.5), (lost_disk, 0.15)):
+        steps += episode(dice) if dice.random() < chance else []
     for episode in dice.sample([lost_primary, lost_primary, operation, fault, fault, blackout], dice.randint(2, 3)):
         steps += episode(dice)
     # The judge follows one restore in each round.
@@ -86,15 +83,14 @@ def lost_primary(dice: random.Random) -> list[Step]:
     verb = dice.choice(["off", "off", "off", "off", "cut", "cut", "freeze", "crash", "fill"])
     target = "region" if verb in ("off", "cut") and dice.random() < 0.3 else "primary"
     answer = [Step(dice.choice(PAUSES), "advice")] if dice.random() < 0.3 else operation(dice, "failover")
-    aftershock = blackout(dice) if dice.random() < 0.3 else []
+    aftershock = blackout(dice) if dice.random() < 0.4 else []
     return [Step(dice.choice(PAUSES), verb, (target,)), *answer, *aftershock]
 
 
 def planned(dice: random.Random) -> list[Step]:
     """An operation on a cluster whose members are healthy."""
-    hangs = [Step(0, "freeze", ("store",))] if dice.random() < 0.3 else []
-    begin = operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7]))
-    return [*hangs, begin, Step(0, "wait")]
+    steps = [operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7])), Step(0, "wait")]
+    return [Step(0, "freeze", ("store",)), *steps, Step(0, "thaw", ("store",))] if dice.random() < 0.3 else steps
 
 
 def operation(dice: random.Random, name: str = "") -> list[Step]:
@@ -114,11 +110,12 @@ def blackout(dice: random.Random) -> list[Step]:
 
 
 def lost_disk(dice: random.Random) -> list[Step]:
+    """At most one disk is lost, before any failover has reduced the number of copies."""
     return [Step(dice.choice(PAUSES[3:]), dice.choice(["wipe", "old_disk"]), (dice.choice(MEMBERS),))]
 
 
 def mistake(dice: random.Random) -> list[Step]:
-    return [Step(dice.choice(PAUSES), "mistake", (dice.choice(["item", "reading"]),))]
+    return [Step(0, "mistake", (dice.choice(["item", "reading"]),))]
 
 
 def shortest(steps: list[Step], shows: t.Callable[[list[Step]], bool]) -> list[Step]:

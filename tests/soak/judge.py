@@ -63,7 +63,7 @@ class Run:
     ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``accepted``: it was told to accept
     a loss, which it said to begin after ``kept_until``. ``target``: the time to which it restores the cluster.
     ``changed``: roles and files that changed meanwhile, if only this run can be the cause. ``alone``: no fault and no
-    other run came during it. ``calm``: none came before it either, except for the object store.
+    other run came during it. ``calm``: no fault, except of the object store, and no failed run came before it either.
     """
 
     playbook: str

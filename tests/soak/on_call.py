@@ -122,6 +122,7 @@ class OnCall:
         self.disturb()
         own, others_run = self._disturbances, self._begun > len(self.runs)
         self._begun += 1
+        calm = own == self._begun and all(run.passed for run in self.runs)
         before, begun = self._state(), time.time()
         code, output = self._output(command, log)
         ended, refused = time.time(), code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"
@@ -133,7 +134,7 @@ class OnCall:
         self.runs.append(Run(
             playbook, begun, ended, code == 0, refused, "resilience_accept_loss" in command,
             self.targets[target[1]] if target else None, changed if alone else (),
-            kept_until=begun - int(age[1]) - 1 if age else 0, alone=alone, calm=alone and own == 1,
+            kept_until=begun - int(age[1]) - 1 if age else 0, alone=alone, calm=alone and calm,
         ))  # fmt: skip
         return code, output
 
