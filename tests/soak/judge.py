@@ -10,6 +10,7 @@ of a restore.
 from __future__ import annotations
 
 import itertools
+import re
 import typing as t
 from dataclasses import dataclass
 
@@ -24,6 +25,7 @@ PAUSE_SECONDS = 20
 RECOVERIES = ("failback", "failover", "restore", "switchover")
 #: The ids of transfers through the gateway begin with this.
 GATEWAY = "observer"
+SEQUENCE = re.compile(r"pg_catalog\.setval\('(.+)', (\d+)")
 
 
 class Transfer(t.NamedTuple):
@@ -186,8 +188,18 @@ def of_members(first: Reading, now: Reading) -> t.Iterator[Finding]:
     for member, (money, differing) in now.money.items():
         if (money, differing) != (MONEY, 0):
             yield Finding("money", f"{member} has {money} of {MONEY}; {differing} accounts differ from their transfers")
+    # WAL has each sequence up to 32 ahead of the primary. So a sequence may skip values, but never repeat one.
+    before, least = min(map(dumped, first.content.values()), key=lambda dump: sum(dump[1].values()))
     for member, content in now.content.items():
-        before = first.content[member]
-        if content != before:
-            text = f"{member} has lost {sorted(before - content)[:3]}, and gained {sorted(content - before)[:3]}"
-            yield Finding("content", f"{len(before ^ content)} lines of a dump differ: {text}")
+        lines, sequences = dumped(content)
+        if lines != before:
+            text = f"{member} has lost {sorted(before - lines)[:3]}, and gained {sorted(lines - before)[:3]}"
+            yield Finding("content", f"{len(before ^ lines)} lines of a dump differ: {text}")
+        if behind := sorted(name for name, value in least.items() if sequences.get(name, 0) < value):
+            yield Finding("content", f"{member} would repeat values of {', '.join(behind)}")
+
+
+def dumped(content: frozenset[str]) -> tuple[set[str], dict[str, int]]:
+    """The values of the sequences, by name, come apart from the other lines."""
+    found = {line: SEQUENCE.search(line) for line in content}
+    return {line for line in content if not found[line]}, {one[1]: int(one[2]) for one in found.values() if one}

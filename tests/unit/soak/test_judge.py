@@ -24,8 +24,12 @@ RESTORE = Run("restore", 30, 60, passed=True, target=10)
 KILLED = replace(RESTORE, passed=False)
 
 
+def dump(row: str, sequence: int) -> dict[str, frozenset[str]]:
+    return {"a": frozenset({row, f"SELECT pg_catalog.setval('sales.id_seq', {sequence}, true);"})}
+
+
 def reading(time: float, ids: str) -> Reading:
-    return Reading(time, frozenset(ids.split()), {"a": (MONEY, 0)}, {"a": frozenset({"row"})})
+    return Reading(time, frozenset(ids.split()), {"a": (MONEY, 0)}, dump("row", 7))
 
 
 def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
@@ -83,7 +87,9 @@ def test_each_member_has_all_money_and_its_content() -> None:
     right = reading(100, "old early late new last")
     assert kinds(replace(right, money={"a": (MONEY - 1, 0)}))[0] == "money"
     assert kinds(replace(right, money={"a": (MONEY, 2)}))[0] == "money"
-    assert kinds(replace(right, content={"a": frozenset({"other"})}))[0] == "content"
+    assert kinds(replace(right, content=dump("other", 7)))[0] == "content"
+    assert kinds(replace(right, content=dump("row", 6)))[0] == "content"
+    assert kinds(replace(right, content=dump("row", 33))) == []
     assert kinds(right, replace(FAILOVER, passed=False, refused=True, changed=("a",))) == ["refusal"]
 
 
