@@ -119,10 +119,14 @@
         - name: Wait until the primary has moved and the old primary streams
           ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/switchover_ended.yml
 
+    - name: Connect the standbys to the new primary
+      ansible.builtin.include_tasks: tasks/hanging_passed.yml
+      vars: &gone
+        gone: "{{ plan.absent | default([]) }}"
+
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
-      vars:
-        gone: "{{ plan.absent | default([]) }}"
+      vars: *gone
 
     - name: Check the result of the switchover unless a drill does it
       ansible.builtin.include_tasks: tasks/judged.yml

@@ -2,6 +2,9 @@
 # Included on the observer after a failover or a restore. If no synchronous standby connects, lets the new primary commit without one,
 # unless the protection is sync_strict. Patroni does this by itself. Needs: gone, the members and pg_receivewal that are known to be lost.
 # Registers: connected.
+- name: commits_resumed | Connect the standbys to the new primary
+  ansible.builtin.include_tasks: hanging_passed.yml
+
 - name: commits_resumed | Wait until a synchronous standby confirms commits
   fraiseql.resilience.cluster_info:
     without: "{{ gone }}"

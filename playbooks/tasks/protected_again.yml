@@ -66,4 +66,4 @@
     - name: protected_again | Record when archiving worked again
       fraiseql.resilience.rto_timer:
         mark: archiving_back
-        detail: "timeline {{ cluster.timeline }} in every repository"
+        detail: "timeline {{ cluster.timeline }} in every repository that {{ cluster.primary }} archives to"

@@ -33,9 +33,10 @@ options:
       - V(standby) makes sure that the member runs as a standby, and that its replication slots retain no WAL.
       - V(resumed) does the same, but only for a member that an unfinished switchover stopped in the last 15
         minutes.
+      - V(reconnected) lets a standby that does not stream try those members last that accept connections, but hang.
     type: str
     required: true
-    choices: [armed, awaited, disarmed, standby, resumed]
+    choices: [armed, awaited, disarmed, standby, resumed, reconnected]
   token:
     description: The gateway's signal to stop. Required for V(armed) and V(awaited).
     type: str
@@ -84,7 +85,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, demotion
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, demotion, hanging_peers
 
 
 def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
@@ -95,6 +96,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if state == "resumed":
         said = armed.state(armed.DEMOTION)
         return {"changed": demotion.resume(member, said, given["timeout"], check_mode=check_mode, run=run)}
+    if state == "reconnected":
+        return {"changed": hanging_peers.put_last(member, check_mode=check_mode, run=run)}
     if state == "disarmed":
         active = armed.is_active(armed.DEMOTION, run=run)
         return {"changed": active if check_mode else armed.disarm(armed.DEMOTION, run=run)}
@@ -119,7 +122,7 @@ def main() -> None:
             "state": {
                 "type": "str",
                 "required": True,
-                "choices": ["armed", "awaited", "disarmed", "standby", "resumed"],
+                "choices": ["armed", "awaited", "disarmed", "standby", "resumed", "reconnected"],
             },
             "token": {"type": "str", "no_log": False},
             "candidate": {"type": "str"},

@@ -27,6 +27,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     demotion,
     diverged,
     fencing,
+    hanging_peers,
     history_rules,
     restore,
     standby_backup,
@@ -316,6 +317,7 @@ def _follow(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> 
     try:
         _insist(lambda: primary.renew_slot(slot), timeout, f"{primary.name} has the slot {slot}")
         fencing.undo_host(member, check_mode=False, run=run)
+        hanging_peers.put_last(member, check_mode=False, run=run)
         log = ServerLog.of(member, run)
         if _is_down(member, run):
             demotion.prepare(member)

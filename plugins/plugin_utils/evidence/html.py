@@ -42,7 +42,7 @@ MEANINGS = (
     "the fault", "last acknowledged write before", "first failure of a client", "detected",
     "old primary fenced", "promotion requested", "new primary takes writes",
     "first acknowledged write through the gateway", "every client writes again", "redundancy back",
-    "archiving back, in every repository", "first new backup",
+    "archiving back", "first new backup",
 )  # fmt: skip
 #: Text for an approval, by its kind.
 APPROVALS = {
