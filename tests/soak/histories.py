@@ -4,8 +4,7 @@
 """Draw the steps of a round from a seed. Pure.
 
 A step is written as ``+5 off primary``: five seconds after the previous step has begun, switch the primary's host off.
-Targets are roles at the beginning of the round. Each step is possible in every state, so any part of a round is a
-round.
+Targets are the roles before the first fault. Each step is possible in every state, so any part of a round is a round.
 """
 
 from __future__ import annotations

@@ -67,6 +67,11 @@ class OnCall:
         inventory = self._machines.lab.directory / "inventory.yml"
         return f".venv/bin/ansible-playbook -i {inventory} fraiseql.resilience.{playbook} -e {extra}"
 
+    @property
+    def calm(self) -> bool:
+        """Whether there was no fault so far, and each run has passed."""
+        return self._disturbances == self._begun and all(run.passed for run in self.runs)
+
     def disturb(self) -> None:
         """Tell the operator that a fault has begun."""
         self._disturbances += 1
@@ -119,10 +124,10 @@ class OnCall:
 
     def _watched(self, playbook: str, command: str, log: Path) -> tuple[int, str]:
         """Run a command that may change the cluster, and note what the judge needs."""
+        calm = self.calm
         self.disturb()
         own, others_run = self._disturbances, self._begun > len(self.runs)
         self._begun += 1
-        calm = own == self._begun and all(run.passed for run in self.runs)
         before, begun = self._state(), time.time()
         code, output = self._output(command, log)
         ended, refused = time.time(), code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"

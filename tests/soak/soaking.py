@@ -122,10 +122,11 @@ class Round:
         self._hosts = hosts_by_role(soak.machines, soak.primary())
         self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[t.Any]]()
         self._until_judged = contextlib.ExitStack()
+        self._copied: list[str] = []
 
     def note(self, text: str) -> None:
         line = f"| {time.monotonic() - self._begun:.0f} | {' '.join(text.replace('|', '/').split())} |"
-        print(f"  {line[:200]}", flush=True)
+        print(f"  {line[:200]}\n", end="", flush=True)
         with self._page.open("a", encoding="utf-8") as page:
             print(line, file=page)
 
@@ -135,7 +136,8 @@ class Round:
         self._page.write_text(f"{head}| second | event |\n|---|---|\n", encoding="utf-8")
         for step in steps:
             if step.verb == "old_disk":
-                self._machines.copy_disk(*self._hosts[step.targets[0]])
+                self._copied = self._hosts[step.targets[0]]
+                self._machines.copy_disk(*self._copied)
         with self._until_judged:
             for step in steps:
                 time.sleep(step.after)
@@ -152,6 +154,8 @@ class Round:
         match step.verb:
             case "wait":
                 self._wait()
+                if self._on_call.calm and (primary := self._machines.primary()):
+                    self._hosts = hosts_by_role(self._machines, primary)
             case "delay":
                 self._until_judged.enter_context(self._machines.delay(*self._hosts["region b"]))
             case "client":
@@ -172,8 +176,12 @@ class Round:
             self._on_call.disturb()
         if step.verb == "cancel":
             self._on_call.cancel()
-        else:
-            getattr(self._machines, step.verb)(*(host for role in step.targets for host in self._hosts[role]))
+            return
+        hosts = (
+            self._copied if step.verb == "old_disk" else [host for role in step.targets for host in self._hosts[role]]
+        )
+        self.note(f"{step.verb} {', '.join(hosts)}")
+        getattr(self._machines, step.verb)(*hosts)
 
     def _command(self, step: Step) -> str:
         if step.verb == "restore":
