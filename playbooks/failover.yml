@@ -31,6 +31,9 @@
     with_store: "{{ hostvars[any_member].pgbackrest_s3_endpoint | default('') | length > 0 }}"
     left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
     protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
+    gaps: >-
+      {{ archive_read.windows | selectattr('ends_in_gap') | selectattr('timeline', '==', cluster.timeline) | map(attribute='repo') | unique
+         | map('regex_replace', '^(.+)$', 'Repository \\1 has a gap in its WAL, and cannot restore the times between the gap and the next backup') }}
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
@@ -252,6 +255,18 @@
       delegate_to: "{{ connected.primary | default(repository, true) }}"
       when: repository_lost != store_lost and with_store
 
+    # An error must not prevent the backup. The gap is reported below.
+    - name: Archive the WAL that the old primary could not archive
+      fraiseql.resilience.pgbackrest_repository:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        repo: "{{ item }}"
+        state: present
+        made_anew: true
+      delegate_to: "{{ connected.primary | default(repository, true) }}"
+      loop: "{{ readable | difference([1] if repository_away else []) }}"
+      failed_when: false
+      when: connected.primary is not none
+
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
@@ -277,6 +292,14 @@
           - {dest: "{{ unprotected }}", state: absent}
       delegate_to: "{{ cluster.primary }}"
 
+    - name: Look for gaps in the archive
+      fraiseql.resilience.recovery_window_info:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        answer_within: 15
+        read_wal: false
+      delegate_to: "{{ cluster.primary }}"
+      register: archive_read
+
     # The outage began before this run, so it was not measured. But this run can prove that clients can write again.
     - name: Check that clients can write
       ansible.builtin.include_tasks: tasks/service_proven.yml
@@ -286,12 +309,12 @@
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + cluster.hazards | map(attribute='detail') + left_out | map('regex_replace', '^', 'Archiving to ') }}
+             + cluster.hazards | map(attribute='detail') + gaps + left_out | map('regex_replace', '^', 'Archiving to ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
-          {% for hazard in cluster.hazards %}WARNING: {{ hazard.detail }}. {% endfor %}
+          {% for warning in cluster.hazards | map(attribute='detail') | list + gaps %}WARNING: {{ warning }}. {% endfor %}
           {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
       when: not nested

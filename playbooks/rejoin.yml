@@ -171,19 +171,19 @@
         repository_lost: "{{ 1 not in (repositories.results | first).repositories or silent_repositories | length > 0 }}"
         gone: "{{ hostvars.localhost.rejoined.unreachable | union(hostvars.localhost.rejoined.refused) }}"
 
-    # A lost primary may have archived its last segments to only one repository.
-    - name: Copy missing WAL from one repository to the other
+    # A lost primary may have archived its last segments to only one repository, or to none.
+    - name: Copy missing WAL from the other repository, or from the primary
       fraiseql.resilience.pgbackrest_repository:
         stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
         repo: "{{ item }}"
         state: present
-        refill_from: "{{ 3 - item }}"
+        refill_from: "{{ used | difference([item]) | first | default(omit) }}"
         made_anew: true
       delegate_to: "{{ cluster.primary }}"
-      when:
-        - silent_repositories | length == 0
-        - (repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])) == [1, 2]
-      loop: [1, 2]
+      vars:
+        used: "{{ repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([]) }}"
+      when: silent_repositories | length == 0 and used | difference([1, 2]) | length == 0
+      loop: "{{ used }}"
 
 - name: Complete the setup of new members
   hosts: "{{ hostvars.localhost.rejoined.new | default([]) }}"

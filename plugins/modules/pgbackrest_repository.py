@@ -44,8 +44,8 @@ options:
   made_anew:
     description:
       - Whether to look for missing WAL with O(state=present), even if this member never stopped using O(repo).
-      - Use it for a repository that was created again. It lacks the history files of earlier promotions. The member
-        archives those that it still has.
+      - A repository that was created again lacks the history files of earlier promotions. After a failover, each
+        repository may lack the last segments of the old primary. The member archives those that it still has.
     type: bool
     default: false
   config:
@@ -185,9 +185,11 @@ def taken_back(
         lost_repository.write(path, after)
     if not (lost_repository.mark(repo).exists() or params["made_anew"]):
         return after, 0
-    count = lost_repository.archive_histories(client, client.info(), repo, after) if params["made_anew"] else 0
+    stanza, count = client.info(), 0
     if source is not None:
-        count += lost_repository.refill(client, lost_repository.missed(client, client.info(), repo, source), source)
+        count += lost_repository.refill(client, lost_repository.missed(client, stanza, repo, source), source)
+    if params["made_anew"]:
+        count += lost_repository.archive_inherited(client, stanza, repo, after)
     owned_files.remove(lost_repository.mark(repo))
     return after, count
 

@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
+import subprocess
 from pathlib import Path
 
+import pytest
 from lab_hosts import Lab
 
 SECONDS = 300
@@ -24,3 +26,19 @@ def test_standbys_get_past_the_first_member_while_it_hangs(fresh_lab: Lab, tmp_p
         moved = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-b1")
         assert moved.rc == 0, moved.said
         assert ["pg-a2"] in lab.sql("pg-b1", STREAMING)
+
+
+@pytest.mark.parametrize("segments", [3, 40], ids=["the standby has them", "the standby has removed some"])
+def test_a_failover_archives_the_last_segments_of_the_old_primary_or_names_the_gap(
+    fresh_lab: Lab, tmp_path: Path, segments: int
+) -> None:
+    lab, old = fresh_lab, fresh_lab.primary
+    lab.said(old, "pkill -STOP -f '^postgres: .*archiver'")
+    for _one in range(segments):
+        lab.sql(old, "SELECT pg_logical_emit_message(true, 'test', ''); SELECT pg_switch_wal()")
+    subprocess.run(lab.podman(old, "kill"), check=True, capture_output=True)
+    moved = lab.play("failover", tmp_path, seconds=SECONDS)
+    assert moved.rc == 0, moved.said
+    status = lab.play("status", tmp_path, confirm=None)
+    assert ("WAL segments are missing" in status.said) == (segments == 40), status.said
+    assert ("has a gap in its WAL" in moved.said) == (segments == 40), moved.said

@@ -71,7 +71,7 @@ def test_only_the_superuser_and_the_replicator_have_role_attributes(lab: Lab) ->
     rows = lab.sql(
         lab.primary,
         "SELECT rolname, rolsuper, rolreplication, rolcreaterole, rolcreatedb FROM pg_roles"
-        " WHERE rolname !~ '^pg_' ORDER BY rolname",
+        " WHERE rolname ~ '^resilience_' OR rolsuper OR rolreplication OR rolcreaterole OR rolcreatedb",
     )
     assert {row[0]: "".join(row[1:]) for row in rows} == {
         "postgres": "tttt",

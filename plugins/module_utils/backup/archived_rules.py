@@ -70,10 +70,12 @@ def archived(holdings: Holdings) -> Archived:
     own = [window for window in windows(holdings) if window.timeline == newest]
     best: Window | None = max(own, key=lambda window: window.reach.lsn, default=None)
     last = chain.timelines[newest].last_time if newest is not None else None
+    # The last segments of an earlier timeline are missing between no two segments of one timeline.
+    before_forks = (window.reach.missing for window in own if window.reach.reason)
     return Archived(
         path=tuple(chain.lineage(newest)) if newest is not None else (),
         lsn=None if best is None else best.reach.lsn,
-        gaps=len(gaps(chain)),
+        gaps=len({*(gap["first"] for gap in gaps(chain)), *before_forks}),
         last_time=last,
         window_start=None if best is None else float(best.backups[0].stopped),
         window_end=None if best is None else best.to_time,

@@ -44,6 +44,8 @@ DISASTERS = {
 }
 #: WAL that may be missing in a repository: the current segment and one that is being archived, 16 MB each.
 ARCHIVE_BEHIND_BYTES = 2 * 16 * 2**20
+#: WAL that a primary keeps by default, see postgresql_wal_keep_size_mb.
+KEPT_BYTES = 256 * 2**20
 #: Maximum age of a restore test in days. Restore tests run daily, so this allows six failures in a row.
 VERIFICATION_DAYS = 7
 
@@ -302,7 +304,7 @@ def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts |
     if window is not None and not window["windows"]:
         return "backup"
     needs_rejoin = "cluster_commits_unconfirmed" in wrong or _repository_is_back(wrong, window)
-    if needs_rejoin and "clients_can_write" not in wrong:
+    if (needs_rejoin or _gap_is_recent(wrong, cluster, window)) and "clients_can_write" not in wrong:
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
@@ -316,6 +318,16 @@ def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:
     left_out = {int(found[1]) for found in map(LEFT_OUT.fullmatch, wrong) if found}
     answering = {one["repo"] for one in (window or {}).get("windows", [])}
     return bool(left_out & answering) and not any(name.startswith("cluster") for name in wrong)
+
+
+def _gap_is_recent(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> bool:
+    """Whether the primary should still have WAL that a repository lacks. A fault of the members comes first."""
+    written = [one["written_lsn"] for one in (cluster or {}).get("members", []) if one["standing"] == "primary"]
+    if not written or not written[0] or any(name.startswith("cluster") for name in wrong):
+        return False
+    gaps = [one["to_lsn"] for one in current_windows(cluster, window) if one.get("ends_in_gap")]
+    recent = any(0 < lsn_number(written[0]) - lsn_number(gap) < KEPT_BYTES for gap in gaps)
+    return recent and any(name.endswith("WAL has no gap") for name in wrong)
 
 
 def verification_line(one: Facts, now: datetime) -> dict[str, t.Any]:

@@ -15,6 +15,7 @@ import functools
 import os
 import re
 import signal
+import sys
 import tempfile
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
@@ -35,6 +36,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
     Client,
     Stanza,
     demand_readable,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import (
+    parse_history,
+    parse_segment,
 )
 
 PREFIX = "# lost: "
@@ -186,32 +191,49 @@ def _readable(client: Client, repo: int) -> Stanza | None:
 
 
 def missed(client: Client, stanza: Stanza, repo: int, source: int) -> list[str]:
-    """Return the WAL files that ``source`` has and ``repo`` lacks, oldest first.
-
-    They begin with the oldest segment that ``repo`` still has. An empty repository lacks no segment: it has no backup
-    that needs older WAL.
-    """
+    """Return the WAL files that ``source`` has and ``repo`` lacks, oldest first."""
     # List the source first: a segment that reaches both during the listing is not missing.
-    offered, held = (_names(client, stanza, number) for number in (source, repo))
+    return _lacking(*(_names(client, stanza, number) for number in (source, repo)))
+
+
+def _lacking(offered: set[str], held: set[str]) -> list[str]:
+    """No backup needs a segment that is older than all held ones. So an empty repository lacks only histories."""
     segments = [name for name in held if len(name) == 24]
     first = min((name[8:] for name in segments), default="no segment")
     return sorted(name for name in offered - held if len(name) != 24 or name[8:] >= first)
 
 
-def archive_histories(client: Client, stanza: Stanza, repo: int, configuration: str) -> int:
-    """Archive this member's timeline histories that ``repo`` lacks. PostgreSQL archives each of them only once.
+def archive_inherited(client: Client, stanza: Stanza, repo: int, configuration: str) -> int:
+    """Archive this member's histories, and its segments of earlier timelines, if ``repo`` lacks them.
+
+    PostgreSQL archives a history only once. It never archives a segment that it received as a standby, even if the old
+    primary was lost before it had archived that segment.
 
     :returns: the number of files.
     """
     data = DATA.search(configuration)
     if data is None:
         return 0
-    held = _names(client, stanza, repo)
+    wal, held = Path(data[1], "pg_wal"), _names(client, stanza, repo)
     with owned_files.as_user(client.user):
-        lacking = sorted(path for path in Path(data[1], "pg_wal").glob("*.history") if path.name not in held)
-        for path in lacking:
-            _push(client, str(path))
+        lacking = _lacking(set(_inherited(wal)), held)
+        for name in lacking:
+            _push(client, str(wal / name))
     return len(lacking)
+
+
+def _inherited(wal: Path) -> t.Iterator[str]:
+    """The names of the histories, and of the segments that end before the newest history leaves their timeline."""
+    histories = sorted(wal.glob("*.history"))
+    yield from (path.name for path in histories)
+    for fork in parse_history(histories[-1].read_text(encoding="utf-8", errors="replace")) if histories else []:
+        for path in wal.glob(f"{fork.parent:08X}{'[0-9A-F]' * 16}"):
+            with contextlib.suppress(FileNotFoundError), path.open("rb") as file:
+                size = os.fstat(file.fileno()).st_size
+                begin = parse_segment(path.name, size)[1] * size
+                # A recycled file still has the address of its earlier WAL in its first page.
+                if begin + size <= fork.lsn and int.from_bytes(file.read(16)[8:], sys.byteorder) == begin:
+                    yield path.name
 
 
 def refill(client: Client, names: t.Iterable[str], source: int) -> int:

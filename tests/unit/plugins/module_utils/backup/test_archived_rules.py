@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import dataclasses
 
+import pytest
+
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.archived_rules import (
     Archived,
     Position,
@@ -84,6 +86,14 @@ def test_only_wal_before_the_first_gap_counts() -> None:
     assert (whole.window_start, whole.window_end) == (100.0, 1005)
     torn = archived(holdings(3, 5))
     assert (torn.lsn, torn.gaps, torn.last_time, torn.window_end) == (0x4000000, 1, 1005, 1003)
+
+
+@pytest.mark.parametrize(("fork", "gaps"), [("0/50000A0", 0), ("0/60000A0", 1)])
+def test_a_gap_before_a_fork_counts(fork: str, gaps: int) -> None:
+    names = ["000000010000000000000003", "000000010000000000000004", f"00000002000000000000000{fork[2]}"]
+    files = {f"{name}-{'0' * 40}.zst": 1000 + place for place, name in enumerate(names)}
+    chain = walk(1, {**files, "00000002.history": 1002}, {2: f"1 {fork} promoted"})
+    assert archived(dataclasses.replace(holdings(), chain=chain)).gaps == gaps
 
 
 def test_wal_that_no_backup_can_use_is_no_recovery_window() -> None:
