@@ -181,8 +181,10 @@
         made_anew: true
       delegate_to: "{{ cluster.primary }}"
       vars:
-        used: "{{ repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([]) }}"
-      when: silent_repositories | length == 0 and used | difference([1, 2]) | length == 0
+        used: >-
+          {{ repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])
+             | intersect([1, 2]) }}
+      when: silent_repositories | length == 0
       loop: "{{ used }}"
 
 - name: Complete the setup of new members

@@ -321,11 +321,12 @@ def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:
 
 
 def _gap_is_recent(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> bool:
-    """Whether the primary should still have WAL that a repository lacks. A fault of the members comes first."""
+    """Whether the primary should still have the missing WAL of an earlier timeline. Faults of members come first."""
     written = [one["written_lsn"] for one in (cluster or {}).get("members", []) if one["standing"] == "primary"]
     if not written or not written[0] or any(name.startswith("cluster") for name in wrong):
         return False
-    gaps = [one["to_lsn"] for one in current_windows(cluster, window) if one.get("ends_in_gap")]
+    torn = [one for one in current_windows(cluster, window) if one.get("ends_in_gap") and one["first_missing"]]
+    gaps = [one["to_lsn"] for one in torn if int(one["first_missing"][:8], 16) < one["timeline"]]
     recent = any(0 < lsn_number(written[0]) - lsn_number(gap) < KEPT_BYTES for gap in gaps)
     return recent and any(name.endswith("WAL has no gap") for name in wrong)
 

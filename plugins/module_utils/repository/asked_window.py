@@ -219,7 +219,7 @@ def _judge(wanted: window_rules.Target, current: int | None, reading: Reading) -
             next_variables={"resilience_restore_repo": "<1 or 2>"},
         )
     # A repository that was left out for a while does not know the newest timeline.
-    lines = [line for held in restorable.values() for line in held.chain.timelines.values() if line.spans]
+    lines = [line for held in restorable.values() for line in held.chain.tips()]
     newest = max(lines, key=lambda line: (line.last_time, line.number), default=None)
     answers = []
     for repo, held in reading.held.items():

@@ -112,9 +112,22 @@ class Chain:
         return segment_name(timeline, segment, self.segment_size)
 
     def newest(self) -> int | None:
-        """Return the timeline whose last segment arrived last."""
-        known = [timeline for timeline in self.timelines.values() if timeline.spans]
-        return max(known, key=lambda timeline: (timeline.last_time, timeline.number)).number if known else None
+        """Return the tip whose last segment arrived last."""
+        tips = self.tips()
+        return max(tips, key=lambda timeline: (timeline.last_time, timeline.number)).number if tips else None
+
+    def tips(self) -> list[Timeline]:
+        """Return the timelines with WAL that no later one contains. The others' last segments may arrive late."""
+        known = {number: line for number, line in self.timelines.items() if line.spans}
+        contained = {
+            fork.parent
+            for line in known.values()
+            for fork in line.forks
+            if fork.parent in known
+            and fork.parent < line.number
+            and known[fork.parent].spans[-1].last < self.segment_of(fork.lsn)
+        }
+        return [line for number, line in known.items() if number not in contained]
 
     def unborn(self) -> list[Timeline]:
         """Return timelines after the newest one with a history but no WAL. A promotion archives its history first."""

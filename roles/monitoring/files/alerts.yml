@@ -591,7 +591,7 @@ groups:
           summary: >-
             {{ $value }} gaps in the WAL of repository {{ $labels.repo }} of {{ $labels.stanza }}
           description: Backups from before a gap cannot restore any time after it.
-          next: Take a full backup now. Then find out who removed the WAL, and whether the other repository has it.
+          next: After a failover, run the playbook rejoin at once. If a gap remains, take a full backup, and find out who removed the WAL.
           runbook_url: docs/alerts.md#archivehasgaps
       - alert: BackupDidNotPass
         expr: max by (cluster, stanza, repo, type) (resilience_backup_last_verdict{verdict=~"failed|unknown"}) == 1

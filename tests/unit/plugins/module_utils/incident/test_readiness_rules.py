@@ -279,11 +279,15 @@ def test_a_standby_that_lacks_a_library_prevents_a_yes() -> None:
     assert wrong(status)["pg-a2 can serve as primary"][1].startswith("pg-a2 lacks the library hstore, so")
 
 
-@pytest.mark.parametrize(("written", "advice"), [("0/13000148", "rejoin"), ("0/23000148", "detect")])
-def test_a_rejoin_is_advised_for_a_gap_while_the_primary_has_its_wal(written: str, advice: str) -> None:
+@pytest.mark.parametrize(
+    ("written", "timeline", "advice"),
+    [("0/13000148", 2, "rejoin"), ("0/23000148", 2, "detect"), ("0/13000148", 3, "detect")],
+)
+def test_a_rejoin_is_advised_for_a_gap_that_it_can_fill(written: str, timeline: int, advice: str) -> None:
+    gap = {"to_lsn": "0/11000000", "ends_in_gap": True, "first_missing": f"{timeline:08X}0000000000000011"}
     window = {
         "checks": [{"name": "repository 1: WAL has no gap", "verdict": "failed", "reason": ""}],
-        "windows": [{"repo": 1, "timeline": 3, "to_lsn": "0/11000000", "ends_in_gap": True}],
+        "windows": [{"repo": 1, "timeline": 3, **gap}],
     }
     cluster = {**CLUSTER, "members": [{**PRIMARY, "written_lsn": written}, STANDBY]}
     assert judged(cluster=cluster, window=window)["next_playbook"] == advice

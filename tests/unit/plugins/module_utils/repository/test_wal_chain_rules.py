@@ -43,6 +43,12 @@ def test_a_complete_archive_has_one_range_without_gaps() -> None:
     assert (reach.lsn, reach.missing, reach.reason) == (300 * MB16, chain.name(1, 300), "")
 
 
+@pytest.mark.parametrize(("late", "newest"), [(4, 2), (5, 1)], ids=["before the fork", "after the fork"])
+def test_a_late_segment_makes_its_timeline_the_newest_only_after_the_fork(late: int, newest: int) -> None:
+    files = {**archived(1, 3), **archived(2, 5), "00000002.history": 1004, **dict.fromkeys(archived(1, late), 2000)}
+    assert wal_chain_rules.walk(1, files, {2: "1 0/50000A0 promoted"}).newest() == newest
+
+
 def test_a_gap_ends_the_range_and_is_named() -> None:
     chain = wal_chain_rules.walk(1, archived(1, 1, 2, 3, 5, 6), {})
     assert chain.timelines[1].gaps == (Span(4, 4),)
