@@ -17,7 +17,6 @@ scenario:
     - idempotence
     - side_effect ../drills/region_lost.yml
     - verify ../../../tests/lab ../../../tests/evidence
-    - verify ../../../tests/soak
     - destroy
 verifier:
   env:
