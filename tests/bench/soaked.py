@@ -15,7 +15,11 @@ def steps(_bench: Bench) -> Samples:
     counted = record.of_product(record.rows(), fingerprint(TOP, {}))
     if not counted["steps"]:
         raise RoundFailed("no steps without a finding are recorded for both engines. Next: make soak ENGINE=patroni")
-    return {f"soak_{name}": count for name, count in counted.items()}
+    return {
+        "soak_steps": counted["steps"],
+        "soak_wrong_verdicts": counted["wrong_verdicts"],
+        "soak_rows_lost": counted["rows_lost"],
+    }
 
 
 def old_faults_found(_bench: Bench) -> Samples:
