@@ -33,7 +33,7 @@
     protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
     gaps: >-
       {{ archive_read.windows | selectattr('ends_in_gap') | selectattr('timeline', '==', cluster.timeline) | map(attribute='repo') | unique
-         | map('regex_replace', '^(.+)$', 'Repository \\1 has a gap in its WAL, and cannot restore the times between the gap and the next backup') }}
+         | map('regex_replace', '^(.+)$', 'Repository \1 has a gap in its WAL, and cannot restore the times between the gap and the next backup') }}
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')

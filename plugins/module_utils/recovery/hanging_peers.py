@@ -16,7 +16,6 @@ import typing as t
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError
@@ -46,8 +45,6 @@ def put_last(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) ->
     if hanging and not check_mode:
         hosts, ports = map(",".join, zip(*sorted(peers, key=hanging.__contains__), strict=True))
         owned_files.write(file, text.replace(setting["lists"], f"host={hosts} port={ports}"))
-        # Otherwise, an alert would advise to undo this change.
-        written_files.keep(str(file))
         _connect_again(server)
     return bool(hanging)
 
