@@ -31,9 +31,14 @@
     with_store: "{{ hostvars[any_member].pgbackrest_s3_endpoint | default('') | length > 0 }}"
     left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
     protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
-    gaps: >-
-      {{ archive_read.windows | selectattr('ends_in_gap') | selectattr('timeline', '==', cluster.timeline) | map(attribute='repo') | unique
-         | map('regex_replace', '^(.+)$', 'Repository \1 has a gap in its WAL, and cannot restore the times between the gap and the next backup') }}
+    windows: "{{ archive_read.windows | selectattr('timeline', '==', cluster.timeline) }}"
+    with_gap: "{{ windows | map(attribute='repo') | difference(windows | rejectattr('ends_in_gap') | map(attribute='repo')) | sort }}"
+    gap:
+      name: archive_has_no_gap
+      verdict: failed
+      reason: >-
+        repository {{ with_gap | join(' and ') }} has a gap in its WAL, and cannot restore the times between the gap and this run's backup.
+        Clients can write to {{ cluster.primary }}. Next, run the playbook rejoin
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
@@ -255,17 +260,23 @@
       delegate_to: "{{ connected.primary | default(repository, true) }}"
       when: repository_lost != store_lost and with_store
 
-    # An error must not prevent the backup. The gap is reported below.
-    - name: Archive the WAL that the old primary could not archive
-      fraiseql.resilience.pgbackrest_repository:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        repo: "{{ item }}"
-        state: present
-        made_anew: true
-      delegate_to: "{{ connected.primary | default(repository, true) }}"
-      loop: "{{ readable | difference([1] if repository_away else []) }}"
-      failed_when: false
+    - name: Complete the archive, or report why not
       when: connected.primary is not none
+      block:
+        - name: Archive the WAL that the old primary could not archive
+          fraiseql.resilience.pgbackrest_repository:
+            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            repo: "{{ item }}"
+            state: present
+            refill: true
+          delegate_to: "{{ connected.primary | default(repository, true) }}"
+          loop: "{{ readable | difference([1] if repository_away else []) }}"
+          register: completed
+      rescue:
+        # The backup matters more. A gap that remains decides the verdict.
+        - name: Report why WAL of the old primary was not archived
+          ansible.builtin.debug:
+            msg: "{{ completed.results | select('failed') | map(attribute='msg') }}"
 
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
@@ -283,6 +294,15 @@
         next_variables: {resilience_lost_region: null}
         changed: true
 
+    # After the backup, a gap of this failover would look like an old one.
+    - name: Look for gaps in the archive
+      fraiseql.resilience.recovery_window_info:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        answer_within: 15
+        read_wal: false
+      delegate_to: "{{ cluster.primary }}"
+      register: archive_read
+
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/backed_up.yml
 
@@ -292,29 +312,22 @@
           - {dest: "{{ unprotected }}", state: absent}
       delegate_to: "{{ cluster.primary }}"
 
-    - name: Look for gaps in the archive
-      fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        answer_within: 15
-        read_wal: false
-      delegate_to: "{{ cluster.primary }}"
-      register: archive_read
-
     # The outage began before this run, so it was not measured. But this run can prove that clients can write again.
     - name: Check that clients can write
       ansible.builtin.include_tasks: tasks/service_proven.yml
       when: not nested
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"
+        more_checks: "{{ [gap] if with_gap else [] }}"
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + cluster.hazards | map(attribute='detail') + gaps + left_out | map('regex_replace', '^', 'Archiving to ') }}
+             + cluster.hazards | map(attribute='detail') + left_out | map('regex_replace', '^', 'Archiving to ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
-          {% for warning in cluster.hazards | map(attribute='detail') | list + gaps %}WARNING: {{ warning }}. {% endfor %}
+          {% for warning in cluster.hazards | map(attribute='detail') %}WARNING: {{ warning }}. {% endfor %}
           {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
       when: not nested

@@ -165,11 +165,17 @@
       ansible.builtin.meta: end_play
       when: ansible_check_mode
 
+    - name: Restore the order in which members look for the primary
+      ansible.builtin.include_tasks: tasks/hanging_passed.yml
+      vars:
+        all_back: true
+        gone: &gone "{{ hostvars.localhost.rejoined.unreachable | union(hostvars.localhost.rejoined.refused) }}"
+
     - name: Wait until every member streams and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
       vars:
         repository_lost: "{{ 1 not in (repositories.results | first).repositories or silent_repositories | length > 0 }}"
-        gone: "{{ hostvars.localhost.rejoined.unreachable | union(hostvars.localhost.rejoined.refused) }}"
+        gone: *gone
 
     # A lost primary may have archived its last segments to only one repository, or to none.
     - name: Copy missing WAL from the other repository, or from the primary
@@ -178,7 +184,7 @@
         repo: "{{ item }}"
         state: present
         refill_from: "{{ used | difference([item]) | first | default(omit) }}"
-        made_anew: true
+        refill: true
       delegate_to: "{{ cluster.primary }}"
       vars:
         used: >-

@@ -381,7 +381,7 @@
         stanza: "{{ resilience_stanza }}"
         repo: "{{ item }}"
         state: present
-        made_anew: true
+        refill: true
       loop: "{{ rotation.earlier }}"
       delegate_to: "{{ cluster.primary }}"
 

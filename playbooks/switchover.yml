@@ -122,7 +122,8 @@
     - name: Connect the standbys to the new primary
       ansible.builtin.include_tasks: tasks/hanging_passed.yml
       vars: &gone
-        gone: "{{ plan.absent | default([]) }}"
+        # A run that finishes an earlier switchover has no plan.
+        gone: "{{ plan.absent | default(cluster.members | selectattr('standing', '==', 'unseen') | map(attribute='name')) }}"
 
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml

@@ -14,5 +14,5 @@ minor_changes:
     lab - the object store keeps every version for 30 days, and the cluster's key cannot destroy any. For an older lab, run ``lab_down``
     first.
   - >-
-    site - copy the history files of earlier timelines to a rebuilt repository (``pgbackrest_repository`` with ``made_anew``). Before,
+    site - copy the history files of earlier timelines to a rebuilt repository (``pgbackrest_repository`` with ``refill``). Before,
     they were missing after the loss of a repository host.

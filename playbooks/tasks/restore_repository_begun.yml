@@ -11,7 +11,7 @@
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
     repo: 1
     state: present
-    made_anew: "{{ item == restore.member }}"
+    refill: "{{ item == restore.member }}"
     refill_from: 2
   delegate_to: "{{ item }}"
   loop: "{{ ([restore.member] + restore.members) | unique }}"

@@ -34,6 +34,7 @@ options:
       - V(resumed) does the same, but only for a member that an unfinished switchover stopped in the last 15
         minutes.
       - V(reconnected) lets a standby that does not stream try those members last that accept connections, but hang.
+        Once none hangs, it restores the usual order.
     type: str
     required: true
     choices: [armed, awaited, disarmed, standby, resumed, reconnected]
@@ -97,7 +98,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         said = armed.state(armed.DEMOTION)
         return {"changed": demotion.resume(member, said, given["timeout"], check_mode=check_mode, run=run)}
     if state == "reconnected":
-        return {"changed": hanging_peers.put_last(member, check_mode=check_mode, run=run)}
+        return {"changed": hanging_peers.get_past(member, check_mode=check_mode, run=run)}
     if state == "disarmed":
         active = armed.is_active(armed.DEMOTION, run=run)
         return {"changed": active if check_mode else armed.disarm(armed.DEMOTION, run=run)}
@@ -106,6 +107,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if state == "armed":
         # As a standby, this member would stop at an old target, and promote itself.
         demotion.forget_target(Path(member["data_dir"]))
+        # It may be the only standby that can confirm commits, so it must find the new primary at once.
+        hanging_peers.put_last(member, check_mode=False, run=run)
         more, user = [f"--candidate={given['candidate']}"], member["os_user"]
         said = armed.arm(
             armed.DEMOTION, given["token"], given["deadline"], user, more, way_back=member["unit"], run=run

@@ -41,7 +41,7 @@ options:
     description: >-
       Number of the repository that has the WAL that O(repo) missed, for O(state=present). Without it, no WAL is copied.
     type: int
-  made_anew:
+  refill:
     description:
       - Whether to look for missing WAL with O(state=present), even if this member never stopped using O(repo).
       - A repository that was created again lacks the history files of earlier promotions. After a failover, each
@@ -120,7 +120,7 @@ def argument_spec() -> dict[str, t.Any]:
         "repo": {"type": "int", "default": 1},
         "state": {"type": "str", "choices": ["lost", "present", "bypassed"], "required": True},
         "refill_from": {"type": "int"},
-        "made_anew": {"type": "bool", "default": False},
+        "refill": {"type": "bool", "default": False},
         "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
         "user": {"type": "str", "default": "postgres"},
         "timeout": {"type": "float", "default": 120.0},
@@ -183,12 +183,12 @@ def taken_back(
         # The check took a while. Read the file again, because another run may have changed it.
         after = lost_repository.with_again(path.read_text(encoding="utf-8"), repo)
         lost_repository.write(path, after)
-    if not (lost_repository.mark(repo).exists() or params["made_anew"]):
+    if not (lost_repository.mark(repo).exists() or params["refill"]):
         return after, 0
     stanza, count = client.info(), 0
     if source is not None:
         count += lost_repository.refill(client, lost_repository.missed(client, stanza, repo, source), source)
-    if params["made_anew"]:
+    if params["refill"]:
         count += lost_repository.archive_inherited(client, stanza, repo, after)
     owned_files.remove(lost_repository.mark(repo))
     return after, count

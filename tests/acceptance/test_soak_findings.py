@@ -13,6 +13,7 @@ from lab_hosts import Lab
 
 SECONDS = 300
 STREAMING = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
+HOSTS = "SELECT split_part(current_setting('primary_conninfo'), ' ', 1)"
 
 
 def test_standbys_get_past_the_first_member_while_it_hangs(fresh_lab: Lab, tmp_path: Path) -> None:
@@ -26,6 +27,9 @@ def test_standbys_get_past_the_first_member_while_it_hangs(fresh_lab: Lab, tmp_p
         moved = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-b1")
         assert moved.rc == 0, moved.said
         assert ["pg-a2"] in lab.sql("pg-b1", STREAMING)
+    rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert rejoined.rc == 0, rejoined.said
+    assert len({tuple(lab.sql(member, HOSTS)[0]) for member in lab.members}) == 1, "an order of hosts was not restored"
 
 
 @pytest.mark.parametrize("segments", [3, 40], ids=["the standby has them", "the standby has removed some"])
@@ -38,7 +42,7 @@ def test_a_failover_archives_the_last_segments_of_the_old_primary_or_names_the_g
         lab.sql(old, "SELECT pg_logical_emit_message(true, 'test', ''); SELECT pg_switch_wal()")
     subprocess.run(lab.podman(old, "kill"), check=True, capture_output=True)
     moved = lab.play("failover", tmp_path, seconds=SECONDS)
-    assert moved.rc == 0, moved.said
+    assert (moved.rc == 0) == (segments == 3), moved.said
     status = lab.play("status", tmp_path, confirm=None)
     assert ("WAL segments are missing" in status.said) == (segments == 40), status.said
     assert ("has a gap in its WAL" in moved.said) == (segments == 40), moved.said

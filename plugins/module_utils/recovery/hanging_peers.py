@@ -22,31 +22,51 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 
 FILE = "conf.d/replication.conf"
 #: The setting, as role replication writes it.
-SETTING = re.compile(
-    r"^primary_conninfo = '(?P<lists>host=(?P<hosts>\S+) port=(?P<ports>[\d,]+))(?P<login>.*)'$", re.MULTILINE
-)
+LISTS = re.compile(r"(?P<lists>host=(?P<hosts>\S+) port=(?P<ports>[\d,]+))")
+SETTING = re.compile(rf"^primary_conninfo = '{LISTS.pattern}(?P<login>.*)'$", re.MULTILINE)
+NOTE = "# A member hung. The playbook rejoin restores the usual order: "
+USUAL = re.compile(rf"^{NOTE}{LISTS.pattern}\n", re.MULTILINE)
 CONNECT_SECONDS, ANSWER_SECONDS = 1.0, 3
 STREAMS = "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'"
 RECEIVER = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'walreceiver'"
 
 
-def put_last(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) -> bool:
-    """If this member does not stream, let it try hanging members last. Call this only while there is a primary.
+def get_past(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) -> bool:
+    """Connect a standby that may wait for a hanging member again. Call this only while there is a primary.
 
-    Returns whether a member hangs. The order stays until the playbook site runs, and is right for every later primary.
+    A member that needs no help gets its usual order back, if no member hangs any more. Returns whether it acted.
+    """
+    server = LocalServer.of(member, run)
+    served = _is_served(server)
+    if served and not USUAL.search(owned_files.read(Path(member["config_dir"], FILE)) or ""):
+        return False
+    hangs, changed = put_last(member, check_mode=check_mode, run=run)
+    waits = hangs and not served
+    if (waits or changed) and not check_mode:
+        _connect_again(server, end_receiver=waits)
+    return waits or changed
+
+
+def put_last(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) -> tuple[bool, bool]:
+    """Write the usual order of hosts, with hanging members last. Each order is right for every later primary.
+
+    Returns whether a member hangs, and whether the file has changed.
     """
     file, server = Path(member["config_dir"], FILE), LocalServer.of(member, run)
-    text = owned_files.read(file) or ""
+    before = owned_files.read(file) or ""
+    usual = USUAL.search(before)
+    text = LISTS.sub(usual["lists"], USUAL.sub("", before)) if usual else before
     setting = SETTING.search(text)
-    if setting is None or _is_served(server):
-        return False
+    if setting is None:
+        return False, False
     peers = list(zip(setting["hosts"].split(","), setting["ports"].split(","), strict=False))
     hanging = [peer for peer in peers if _hangs(server, *peer, setting["login"])]
-    if hanging and not check_mode:
-        hosts, ports = map(",".join, zip(*sorted(peers, key=hanging.__contains__), strict=True))
-        owned_files.write(file, text.replace(setting["lists"], f"host={hosts} port={ports}"))
-        _connect_again(server)
-    return bool(hanging)
+    if (ordered := sorted(peers, key=hanging.__contains__)) != peers:
+        hosts, ports = map(",".join, zip(*ordered, strict=True))
+        text = f"{LISTS.sub(f'host={hosts} port={ports}', text)}{NOTE}{setting['lists']}\n"
+    if text != before and not check_mode:
+        owned_files.write(file, text)
+    return bool(hanging), text != before
 
 
 def _is_served(server: LocalServer) -> bool:
@@ -68,9 +88,9 @@ def _hangs(server: LocalServer, host: str, port: str, login: str) -> bool:
     return "timeout expired" in server.run(psql, timeout=10 * ANSWER_SECONDS, user=server.os_user, check=False).stderr
 
 
-def _connect_again(server: LocalServer) -> None:
+def _connect_again(server: LocalServer, *, end_receiver: bool) -> None:
     """A reload alone ends the WAL receiver only if the order is new. A stopped server reads the file at its start."""
     with contextlib.suppress(CommandError):
         server.value("SELECT pg_reload_conf()")
-        if pid := server.value(RECEIVER):
+        if end_receiver and (pid := server.value(RECEIVER)):
             server.run(["sh", "-c", 'kill "$0"', pid], timeout=10, user=server.os_user)

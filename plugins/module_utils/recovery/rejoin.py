@@ -317,7 +317,7 @@ def _follow(member: t.Mapping[str, t.Any], primary: Primary, timeout: float) -> 
     try:
         _insist(lambda: primary.renew_slot(slot), timeout, f"{primary.name} has the slot {slot}")
         fencing.undo_host(member, check_mode=False, run=run)
-        hanging_peers.put_last(member, check_mode=False, run=run)
+        hanging_peers.get_past(member, check_mode=False, run=run)
         log = ServerLog.of(member, run)
         if _is_down(member, run):
             demotion.prepare(member)

@@ -13,7 +13,7 @@
     stanza: "{{ resilience_stanza }}"
     repo: "{{ item }}"
     state: present
-    made_anew: true
+    refill: true
     refill_from: "{{ __pgbackrest_repos | difference([item]) | first }}"
     user: "{{ pgbackrest_user }}"
   loop: "{{ __pgbackrest_repos }}"

@@ -33,6 +33,7 @@ def test_preparing_a_stop_is_a_change_with_its_events(given: dict[str, t.Any], m
         return {"events": [{"name": "armed"}]}
 
     monkeypatch.setattr(armed, "arm", arm)
+    monkeypatch.setattr(demotion.hanging_peers, "put_last", lambda *_member, **_options: (False, False))
     settings = Path(given["descriptor"]).with_name("postgresql.auto.conf")
     settings.write_text("recovery_target_lsn = '0/1'\n")
     assert demotion.act({**given, "state": "armed"}, False) == {"changed": True, "events": [{"name": "armed"}]}

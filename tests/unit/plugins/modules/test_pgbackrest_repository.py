@@ -159,10 +159,10 @@ def test_a_new_repository_gets_the_earlier_history_files(member: Member) -> None
         "00000002.history": {"type": "file", "size": 1, "time": 1},
     }  # fmt: skip
     assert member.act("present", refill_from=2)["refilled"] == 0
-    answer = member.act("present", refill_from=2, made_anew=True)
+    answer = member.act("present", refill_from=2, refill=True)
     assert (answer["changed"], answer["refilled"]) == (True, 1)
     assert "00000002.history" in member.held[1]
-    assert member.act("present", refill_from=2, made_anew=True)["changed"] is False
+    assert member.act("present", refill_from=2, refill=True)["changed"] is False
 
 
 def test_a_repository_that_still_does_not_answer_stays_left_out(member: Member) -> None:
@@ -250,5 +250,5 @@ def test_a_new_repository_gets_the_histories_that_the_member_still_has(member: M
         (wal / name).write_text("WAL", encoding="utf-8")
     member.config.write_text(CONFIG.replace("/data", str(wal.parent)), encoding="utf-8")
     member.held[1] = {"00000007.history": {"type": "file", "size": 1, "time": 1}}
-    assert [member.act("present", made_anew=True)["refilled"] for _run in range(2)] == [1, 0]
+    assert [member.act("present", refill=True)["refilled"] for _run in range(2)] == [1, 0]
     assert "00000008.history" in member.held[1]

@@ -23,16 +23,22 @@ pytestmark = [pytest.mark.slow, pytest.mark.skipif(real.REASON is not None, reas
 def test_a_standby_that_waits_for_a_hanging_member_streams_again(hangs_first: bool) -> None:
     with real.real_cluster() as cluster, socket.create_server(("127.0.0.1", 0)) as frozen:
         member = standby_of(cluster, frozen.getsockname()[1], hangs_first)
+        file = cluster.folder / "standby" / hanging_peers.FILE
+        usual = file.read_text(encoding="utf-8")
         cluster.control("data", "stop")
         cluster.control("standby", "restart", f"--log={cluster.folder}/standby.log")
         assert select.select([frozen], [], [], 60)[0], "the standby does not connect to the hanging member"
         cluster.start()
 
-        assert hanging_peers.put_last(member, check_mode=True, run=run) is True
+        assert hanging_peers.get_past(member, check_mode=True, run=run) is True
         assert not streams(cluster)
-        assert hanging_peers.put_last(member, check_mode=False, run=run) is True
+        assert hanging_peers.get_past(member, check_mode=False, run=run) is True
         poll(lambda: streams(cluster) or None, timeout=60, interval=0.05, what="the standby streams")
-        assert hanging_peers.put_last(member, check_mode=False, run=run) is False
+        assert hanging_peers.get_past(member, check_mode=False, run=run) is False
+
+        frozen.close()
+        assert hanging_peers.get_past(member, check_mode=False, run=run) is hangs_first
+        assert file.read_text(encoding="utf-8") == usual
 
 
 def test_a_member_that_is_down_changes_no_order() -> None:
@@ -40,7 +46,7 @@ def test_a_member_that_is_down_changes_no_order() -> None:
         closed.bind(("127.0.0.1", 0))
         member = standby_of(cluster, closed.getsockname()[1], True)
         cluster.control("standby", "stop")
-        assert hanging_peers.put_last(member, check_mode=False, run=run) is False
+        assert hanging_peers.get_past(member, check_mode=False, run=run) is False
 
 
 def streams(cluster: real.Cluster) -> bool:
