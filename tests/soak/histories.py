@@ -9,22 +9,25 @@ Targets are the roles before the first fault. Each step is possible in every sta
 
 from __future__ import annotations
 
+import functools
 import random
 import typing as t
 
 MEMBERS = ("primary", "near", "far")
 HOSTS = (*MEMBERS, "repository", "store", "observer")
-#: Clients that stay until the faults end.
-CLIENTS = ("migration", "bulk_load", "report", "consumer", "open_transaction")
+#: Clients that stay until the faults end, and the chance of each. An open transaction makes a switchover refuse.
+CLIENTS = {"migration": 0.8, "bulk_load": 0.6, "report": 0.8, "consumer": 0.8, "open_transaction": 0.25}
 #: With their weights.
 OPERATIONS = {
-    "switchover": 14, "restore": 10, "restore_table": 3, "failback": 3, "rejoin": 2, "backup": 2, "failover": 2,
-    "configure": 2, "verify": 1, "restore_commit": 1, "site": 1, "rotate_certificates": 1, "rotate_passwords": 1,
-    "rotate_repository_key": 2,
+    "switchover": 6, "restore": 4, "restore_table": 3, "failback": 3, "rejoin": 2, "backup": 2, "failover": 2,
+    "configure": 3, "verify": 1, "restore_commit": 2, "site": 1, "rotate_certificates": 2, "rotate_passwords": 2,
+    "rotate_repository_key": 6,
 }  # fmt: skip
 TABLES = ("item", "purchase", "reading")
 #: A restore goes back this many rounds before the beginning of its own.
-ARGUMENTS = {"restore": ("0", "1", "1", "2"), "restore_table": TABLES, "configure": ("reload", "restart")}
+ARGUMENTS = {"restore": ("0", "1", "2"), "restore_table": TABLES, "configure": ("reload", "restart")}
+#: One deck of episodes lasts this many rounds. With dice alone, hours could pass without a failover.
+ROUNDS = 3
 #: How a fault ends.
 ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal", "fill": "free"}
 PAUSES = (0, 0, 1, 3, 6, 10, 15, 25)
@@ -37,6 +40,9 @@ class Step(t.NamedTuple):
 
     def __str__(self) -> str:
         return " ".join([*([f"+{self.after}"] if self.after else []), self.verb, *self.targets])
+
+
+WAIT = Step(0, "wait")
 
 
 def written(steps: t.Iterable[Step]) -> str:
@@ -58,17 +64,56 @@ def counts(step: Step) -> bool:
 
 
 def drawn(seed: int, number: int) -> list[Step]:
-    """A round: clients, planned work, then two or three episodes. Nobody repairs the cluster between the episodes."""
-    dice = random.Random(f"{seed}/{number}")
-    steps = [Step(0, "delay")] if dice.random() < 0.25 else []
-    steps += [Step(0, "client", (name,)) for name in CLIENTS if dice.random() < 0.65]
-    for episode, chance in ((mistake, 0.5), (planned, 1), (planned, 0.5), (lost_disk, 0.15)):
-        steps += episode(dice) if dice.random() < chance else []
-    for episode in dice.sample([lost_primary, lost_primary, operation, fault, fault, blackout], dice.randint(2, 3)):
-        steps += episode(dice)
+    """Round ``number``, from 1: clients, planned work, then trouble. Nobody repairs the cluster between episodes."""
+    deck, place = divmod(number - 1, ROUNDS)
+    dice = random.Random(f"{seed}/{deck}")
+    # Each pile has one episode for each round of the deck.
+    shuffled = functools.partial(dice.sample, k=ROUNDS)
+    piles = [
+        shuffled([[Step(0, "mistake", ("item",))], [Step(0, "mistake", ("reading",))], []]),
+        shuffled(planned_work(dice)),
+        restores(dice),
+        shuffled([lost_disk(dice), [], []]),
+        shuffled(trouble(dice)),
+        shuffled(more_trouble(dice)),
+    ]
+    own = random.Random(f"{seed}/{deck}/{place}")
+    steps = [Step(0, "delay")] if own.random() < 0.25 else []
+    steps += [Step(0, "client", (name,)) for name, chance in CLIENTS.items() if own.random() < chance]
+    steps += [step for pile in piles for step in pile[place]]
     # The judge follows one restore in each round.
-    restores = [place for place, step in enumerate(steps) if step.verb == "restore"]
-    return [step for place, step in enumerate(steps) if place not in restores[1:]]
+    surplus = [index for index, step in enumerate(steps) if step.verb == "restore"][1:]
+    return [step for index, step in enumerate(steps) if index not in surplus]
+
+
+def planned_work(dice: random.Random) -> list[list[Step]]:
+    other = planned(dice, operation(dice)[0], store_hangs=dice.random() < 0.2)
+    return [other, *(planned(dice, Step(0, "switchover"), store_hangs=hangs) for hangs in (False, True))]
+
+
+def restores(dice: random.Random) -> list[list[Step]]:
+    """For each round, its restore. The second one regrets the first, and returns to the history that it has left."""
+    first, second = sorted(dice.sample(range(ROUNDS), 2))
+    back = {first: 1, second: second - first}
+    return [
+        planned(dice, Step(0, "restore", (str(back[place]),)), store_hangs=dice.random() < 0.15)
+        if place in back
+        else []
+        for place in range(ROUNDS)
+    ]
+
+
+def trouble(dice: random.Random) -> list[list[Step]]:
+    replaced = [Step(dice.choice(PAUSES), dice.choice(["off", "cut"]), ("primary",)), Step(0, "failover"), WAIT]
+    return [
+        [*replaced, *blackout(dice, "primary")],
+        [*fault(dice), *lost_primary(dice)],
+        blackout(dice, dice.choice(MEMBERS)),
+    ]
+
+
+def more_trouble(dice: random.Random) -> list[list[Step]]:
+    return [[*fault(dice), *operation(dice)], [*operation(dice), *fault(dice)], [*lost_primary(dice), *fault(dice)]]
 
 
 def fault(dice: random.Random) -> list[Step]:
@@ -79,31 +124,29 @@ def fault(dice: random.Random) -> list[Step]:
 
 
 def lost_primary(dice: random.Random) -> list[Step]:
-    verb = dice.choice(["off", "off", "off", "off", "cut", "cut", "freeze", "crash", "fill"])
-    target = "region" if verb in ("off", "cut") and dice.random() < 0.3 else "primary"
-    answer = [Step(dice.choice(PAUSES), "advice")] if dice.random() < 0.3 else operation(dice, "failover")
-    aftershock = blackout(dice) if dice.random() < 0.4 else []
-    return [Step(dice.choice(PAUSES), verb, (target,)), *answer, *aftershock]
+    verb = dice.choice(["off", "off", "cut", "cut", "freeze", "crash", "fill"])
+    target = "region" if verb in ("off", "cut") and dice.random() < 0.6 else "primary"
+    answer = [Step(dice.choice(PAUSES), "advice")] if dice.random() < 0.4 else operation(dice, "failover")
+    return [Step(dice.choice(PAUSES), verb, (target,)), *answer]
 
 
-def planned(dice: random.Random) -> list[Step]:
+def planned(dice: random.Random, begin: Step, *, store_hangs: bool) -> list[Step]:
     """An operation on a cluster whose members are healthy."""
-    steps = [operation(dice)[0]._replace(after=dice.choice(PAUSES[4:7])), Step(0, "wait")]
-    return [Step(0, "freeze", ("store",)), *steps, Step(0, "thaw", ("store",))] if dice.random() < 0.3 else steps
+    steps = [begin._replace(after=dice.choice(PAUSES[4:7])), WAIT]
+    return [Step(0, "freeze", ("store",)), *steps, Step(0, "thaw", ("store",))] if store_hangs else steps
 
 
 def operation(dice: random.Random, name: str = "") -> list[Step]:
     """The operation ends, is killed, or still runs when the next episode begins."""
     verb = name or dice.choices(list(OPERATIONS), list(OPERATIONS.values()))[0]
     begin = Step(dice.choice(PAUSES[:4]), verb, (dice.choice(ARGUMENTS[verb]),) if verb in ARGUMENTS else ())
-    return [begin, *dice.choice([[Step(0, "wait")]] * 2 + [[Step(dice.randint(3, 30), "cancel")], []])]
+    return [begin, *dice.choice([[WAIT], [Step(dice.randint(3, 30), "cancel")], []])]
 
 
-def blackout(dice: random.Random) -> list[Step]:
+def blackout(dice: random.Random, first: str) -> list[Step]:
     """The order of the members matters most, and the first one is alone for a while."""
-    first = dice.choice(["primary", *MEMBERS])
     others = dice.sample([host for host in HOSTS if host != first], dice.randint(1, 4))
-    boots = [Step(0, "on", (first,)), Step(dice.choice([0, 15, 40]), "on", (others[0],))]
+    boots = [Step(0, "on", (first,)), Step(dice.choice([15, 40, 40]), "on", (others[0],))]
     boots += [Step(dice.choice(PAUSES[:5]), "on", (host,)) for host in others[1:]]
     return [Step(dice.choice(PAUSES), "off", HOSTS), *boots]
 
@@ -111,10 +154,6 @@ def blackout(dice: random.Random) -> list[Step]:
 def lost_disk(dice: random.Random) -> list[Step]:
     """At most one disk is lost, before any failover has reduced the number of copies."""
     return [Step(dice.choice(PAUSES[3:]), dice.choice(["wipe", "old_disk"]), (dice.choice(MEMBERS),))]
-
-
-def mistake(dice: random.Random) -> list[Step]:
-    return [Step(0, "mistake", (dice.choice(["item", "reading"]),))]
 
 
 def shortest(steps: list[Step], shows: t.Callable[[list[Step]], bool]) -> list[Step]:

@@ -10,6 +10,7 @@ of a restore.
 from __future__ import annotations
 
 import itertools
+import math
 import re
 import typing as t
 from dataclasses import dataclass
@@ -21,6 +22,8 @@ ABOUT_DATA = ("lost", "returned", "money", "content", "two primaries")
 #: How the operations begin that promise to keep clients served, and the longest pause on a busy machine.
 PLANNED = ("backup", "configure", "failback", "restore_", "rotate_", "site", "switchover", "verify")
 PAUSE_SECONDS = 20
+#: The next fault may come as soon as a run has ended. So a commit in its last seconds also shows that it serves.
+LAST_SECONDS = 3
 #: Operations that pass only if clients commit.
 RECOVERIES = ("failback", "failover", "restore", "switchover")
 #: The ids of transfers through the gateway begin with this.
@@ -62,8 +65,8 @@ class Reading:
 class Run:
     """A run of a playbook.
 
-    ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``accepted``: it was told to accept
-    a loss, which it said to begin after ``kept_until``. ``target``: the time to which it restores the cluster.
+    ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``kept_until``: it was told to
+    accept a loss, which a plan said to begin after this time. ``target``: the time to which it restores the cluster.
     ``changed``: roles and files that changed meanwhile, if only this run can be the cause. ``alone``: no fault and no
     other run came during it. ``calm``: no fault, except of the object store, and no failed run came before it either.
     """
@@ -73,10 +76,9 @@ class Run:
     ended: float
     passed: bool
     refused: bool = False
-    accepted: bool = False
     target: float | None = None
     changed: tuple[str, ...] = ()
-    kept_until: float = 0
+    kept_until: float | None = None
     alone: bool = False
     calm: bool = False
 
@@ -105,12 +107,7 @@ def of_transfers(
     possible = [] if any(run.passed for run in restores) else [continued(transfers, *readings[-2:])]
     if restores:
         possible.append(restored(transfers, restores, readings))
-    given_up = {
-        one.id
-        for run in acted
-        for one in transfers
-        if run.accepted and one.begun < run.ended and (one.acked or run.ended) > run.kept_until
-    } - readings[-2].transfers
+    given_up = accepted(transfers, acted) - readings[-2].transfers
     there, known = readings[-1].transfers, {one.id for one in transfers}
     lost, returned = min(
         ((must - there - given_up, (there & must_not) | (there - known)) for must, must_not in possible),
@@ -120,6 +117,17 @@ def of_transfers(
     return [
         Finding(kind, f"{len(ids)} {what}, such as {min(ids)}", len(ids)) for kind, (ids, what) in said.items() if ids
     ]
+
+
+def accepted(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> set[str]:
+    """The transfers within a stated loss. Later runs inherit the consent, but it covers no newer timeline."""
+    found = set()
+    for run in (one for one in runs if one.kept_until is not None):
+        consent = min(one.begun for one in runs if one.kept_until == run.kept_until)
+        old = max((one.timeline for one in transfers if one.begun < consent), default=0)
+        on_old = (one for one in transfers if one.timeline <= old and one.begun < run.ended)
+        found |= acked_between(on_old, run.kept_until, math.inf)
+    return found
 
 
 def acked_between(transfers: t.Iterable[Transfer], begin: float, end: float) -> set[str]:
@@ -153,7 +161,7 @@ def of_primaries(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> list
     for one in acked:
         first.setdefault((one.timeline, one.server), one.acked or 0)
     # A person may choose the older history.
-    chosen = min((run.begun for run in runs if run.accepted and not run.refused), default=float("inf"))
+    chosen = min((run.begun for run in runs if run.kept_until is not None and not run.refused), default=math.inf)
     for one in acked:
         for (timeline, server), since in first.items():
             later = since > first[one.timeline, one.server] or (timeline > one.timeline and one.begun < chosen)
@@ -173,7 +181,7 @@ def of_service(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.Iter
         pause = max(end - begin for begin, end in itertools.pairwise(moments))
         if run.calm and run.playbook.startswith(PLANNED) and pause > PAUSE_SECONDS:
             yield Finding("outage", f"no client committed for {pause:.0f} s during {run.playbook}")
-        served = any(abs(one - run.ended) < PAUSE_SECONDS for one in acks)
+        served = any(run.ended - LAST_SECONDS < one < run.ended + PAUSE_SECONDS for one in acks)
         if run.alone and run.passed and run.playbook in RECOVERIES and not served:
             yield Finding("wrong verdict", f"{run.playbook} passed, but no client committed")
 

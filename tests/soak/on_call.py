@@ -26,6 +26,7 @@ from machines import Machines
 PRINTED = re.compile(r"^ +(\S*ansible-playbook .*)$", re.MULTILINE)
 ANSWER = re.compile(r"resilience_runbook_answers=(?:\S*[./])?(\w+)\S*=(\w+)")
 TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
+ACCEPT = "resilience_accept_loss"
 #: The size of a loss, as the plan of a failover states it.
 LOSS = re.compile(r"newest transaction, (\d+) s ago")
 #: Steps by hand that ask for the repair of a host or a link. They are done once the faults have ended.
@@ -60,6 +61,8 @@ class OnCall:
         self._machines, self._folder, self._note = machines, folder, note
         self._running: set[int] = set()
         self._disturbances = self._begun = 0
+        #: The time after which the last stated loss begins.
+        self._kept_until: float | None = None
 
     def command(self, playbook: str, **variables: str) -> str:
         given = {"cluster": "lab", "confirm": "lab", "evidence_directory": str(self._folder / "evidence"), **variables}
@@ -80,6 +83,7 @@ class OnCall:
         playbook = name_of(command)
         log = self._folder / f"{time.strftime('%H%M%S', time.gmtime())}-{playbook}.log"
         self._note(f"{playbook} begins: [output]({log.name})")
+        begun = time.time()
         if playbook in ("status", "detect"):
             code, output = self._output(command, log)
         else:
@@ -87,8 +91,13 @@ class OnCall:
         failed = failures(output)[-1:] if code else []
         error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
         self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
-        printed = self._chosen(PRINTED.findall(output))
-        return Result(code == 0, error, printed or "".join(one.get("next_command") or "" for one in failed))
+        advised = self._chosen(PRINTED.findall(output)) or "".join(one.get("next_command") or "" for one in failed)
+        if ACCEPT in advised and ACCEPT not in command:
+            if not (age := LOSS.search(output)):
+                self._note("the operator does not accept a loss of unknown size")
+                return Result(code == 0, error, "")
+            self._kept_until = begun - int(age[1]) - 1
+        return Result(code == 0, error, advised)
 
     def cancel(self) -> None:
         """Kill the running playbooks, as AWX does."""
@@ -116,10 +125,13 @@ class OnCall:
             error = last.error or status.error
             times = ends[re.sub(r"\d+", "", error)]
             times.append(time.monotonic())
-            if len(times) >= CIRCLE_TIMES and times[-1] - times[0] >= CIRCLE_SECONDS:
+            circles = len(times) >= CIRCLE_TIMES and times[-1] - times[0] >= CIRCLE_SECONDS
+            if circles and time.time() > self._machines.undoing_until:
                 break
             # Some states end by themselves, and no command shows when.
             time.sleep(20 * (len(times) - 1))
+        if self.run(self.command("status")).passed:
+            return []
         return [Finding("advice", f"the advice does not lead to a healthy cluster: {error}")]
 
     def _watched(self, playbook: str, command: str, log: Path) -> tuple[int, str]:
@@ -135,11 +147,10 @@ class OnCall:
         if code and not refused and playbook.startswith(ON_TRIAL):
             self._machines.undoing_until = ended + TRIAL_SECONDS
         alone = own == self._disturbances and not others_run
-        target, age = TARGET.search(command), LOSS.search(output)
+        target = TARGET.search(command)
         self.runs.append(Run(
-            playbook, begun, ended, code == 0, refused, "resilience_accept_loss" in command,
-            self.targets[target[1]] if target else None, changed if alone else (),
-            kept_until=begun - int(age[1]) - 1 if age else 0, alone=alone, calm=alone and calm,
+            playbook, begun, ended, code == 0, refused, self.targets[target[1]] if target else None,
+            changed if alone else (), self._kept_until if ACCEPT in command else None, alone, alone and calm,
         ))  # fmt: skip
         return code, output
 

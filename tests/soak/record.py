@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The record of all rounds, and the figures that follow from it.
 
-A row has: engine, seed, round, product (a hash of its files), steps, minutes (since its run began), findings. A round
-without a repair also has old_fault, and whether that fault was shown.
+A row has: engine, seed, round, product (a hash of its files), steps, counted (those that had an effect), minutes
+(since its run began), findings. A round without a repair also has old_fault, and whether that fault was shown.
 """
 
 from __future__ import annotations
@@ -14,10 +14,10 @@ import json
 import typing as t
 from pathlib import Path
 
-import histories
 from lab_hosts import TOP
 
 FILE = Path(__file__).with_name("record.jsonl")
+ENGINES = ("manual", "patroni")
 OLD_FAULT_MINUTES = 30
 Row = dict[str, t.Any]
 
@@ -33,13 +33,16 @@ def add(row: Row) -> None:
 
 
 def of_product(recorded: t.Sequence[Row], product: str) -> dict[str, int]:
-    """The steps since this product's last finding, and what all its rounds have found. One engine alone counts 0."""
+    """The steps since this product's last finding, and what all its rounds have found.
+
+    Steps count only as long as each engine has a third of them.
+    """
     own = [row for row in recorded if row["product"] == product]
     clean = list(itertools.takewhile(lambda row: not row["findings"], reversed(own)))
-    steps = [step for row in clean for step in histories.parsed(row["steps"]) if histories.counts(step)]
+    steps = [sum(row["counted"] for row in clean if row["engine"] == engine) for engine in ENGINES]
     found = [one for row in own for one in row["findings"]]
     return {
-        "steps": len(steps) if len({row["engine"] for row in clean}) > 1 else 0,
+        "steps": min(sum(steps), 3 * min(steps)),
         "wrong_verdicts": sum(one["kind"] == "wrong verdict" for one in found),
         "rows_lost": sum(one["transfers"] for one in found if one["kind"] == "lost"),
     }

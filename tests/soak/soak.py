@@ -11,6 +11,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import math
+import subprocess
 import sys
 import time
 import typing as t
@@ -31,7 +32,7 @@ from soaking import Round, Soak
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--engine", choices=("manual", "patroni"), default="manual")
+    parser.add_argument("--engine", choices=record.ENGINES, default="manual")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time")
     parser.add_argument("--steps", help="play these steps once, and record nothing")
@@ -62,11 +63,11 @@ def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_find
             while not found and time.monotonic() < end:
                 number += 1
                 steps = histories.drawn(seed, number)
-                found = played(soak, steps, f"{engine}-{seed}-{number}")
+                found, counted = played(soak, steps, f"{engine}-{seed}-{number}")
                 record.add({
                     "engine": engine, "seed": seed, "round": number, "product": product,
                     "steps": histories.written(steps), "minutes": round((time.monotonic() - begin) / 60, 1),
-                    "findings": [one._asdict() for one in found],
+                    "counted": counted, "findings": [one._asdict() for one in found],
                 })  # fmt: skip
             failed += bool(found)
     print(f"{failed} rounds had a finding. Seed {seed} continues with round {number + 1}.")
@@ -77,7 +78,7 @@ def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_find
 
 def alone(saved: SavedLab, steps: list[Step]) -> list[Finding]:
     with started(saved) as soak:
-        return played(soak, steps, "steps")
+        return played(soak, steps, "steps")[0]
 
 
 @contextlib.contextmanager
@@ -99,12 +100,18 @@ def with_tellers(lab: Lab) -> t.Iterator[Soak]:
         yield Soak(machines, tellers)
 
 
-def played(soak: Soak, steps: list[Step], name: str) -> list[Finding]:
+def played(soak: Soak, steps: list[Step], name: str) -> tuple[list[Finding], int]:
+    """Returns the findings, and the number of steps that count."""
     folder = Path("build", "soak", f"{datetime.now(UTC):%Y%m%dT%H%M%SZ}-{name}")
     print(f"{name}: {histories.written(steps)}", flush=True)
-    found = Round(soak, TOP / folder).play(steps)
+    one_round = Round(soak, TOP / folder)
+    try:
+        found = one_round.play(steps)
+    except subprocess.SubprocessError as error:
+        # Otherwise, the record would go on as if this round had never begun.
+        found = [Finding("broken lab", str(error))]
     print(f"{name}: {'; '.join(one.kind for one in found) or 'no finding'}: {folder}/timeline.md", flush=True)
-    return found
+    return found, one_round.counted
 
 
 if __name__ == "__main__":

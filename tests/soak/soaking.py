@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import functools
 import time
 import typing as t
@@ -34,6 +35,8 @@ CONTENT = """
 for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | uniq -c
 """
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
+#: How the operations begin that every healthy cluster allows.
+ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
 
@@ -75,7 +78,8 @@ class Soak:
 
     def __init__(self, machines: Machines, tellers: clients.Tellers) -> None:
         self.machines, self.tellers, self.changes = machines, tellers, Changes(machines.lab)
-        self.readings = [self.reading()]
+        # Two, so that a restore of the first round can leave one of them behind.
+        self.readings = [self.reading(), self.reading()]
         self.rows = {one: self.ask(self.primary(), ROWS.format(one.name), one.database) for one in TABLES.values()}
 
     def primary(self) -> str:
@@ -97,11 +101,15 @@ class Soak:
         for host in ("observer", primary):
             if not eventually(functools.partial(self.tellers.served, host, since=now), seconds=HEALTHY_SECONDS):
                 raise Unhealthy(f"no transfer of the teller on {host} is acknowledged")
-        transfers = frozenset(self.ask(primary, "SELECT id FROM transfer", "bank").split())
         lsn = self.ask(primary, "SELECT pg_current_wal_lsn()")
         follow = f"SELECT application_name FROM pg_stat_replication WHERE replay_lsn >= '{lsn}'"
         if not eventually(lambda: {primary, *self.ask(primary, follow).split()} >= {*members}, seconds=HEALTHY_SECONDS):
             raise Unhealthy(f"only {self.ask(primary, follow).split()} follow {primary}")
+        return self.reading_of(members, now)
+
+    def reading_of(self, members: t.Sequence[str], now: float) -> Reading:
+        """:raises Unhealthy: there is not one primary, or one of these members does not answer."""
+        transfers = frozenset(self.ask(self.primary(), "SELECT id FROM transfer", "bank").split())
         sums = {member: self.ask(member, MONEY, "bank").split("|") for member in members}
         money = {member: (int(total), int(differing)) for member, (total, differing) in sums.items()}
         content = {member: frozenset((self.machines.said(member, CONTENT) or "").splitlines()) for member in members}
@@ -123,6 +131,10 @@ class Round:
         self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[t.Any]]()
         self._until_judged = contextlib.ExitStack()
         self._copied: list[str] = []
+        self._found: list[Finding] = []
+        self._postponed: list[str] = []
+        #: The faults that hit a running host, the operations and the mistakes.
+        self.counted = 0
 
     def note(self, text: str) -> None:
         line = f"| {time.monotonic() - self._begun:.0f} | {' '.join(text.replace('|', '/').split())} |"
@@ -142,13 +154,22 @@ class Round:
             for step in steps:
                 time.sleep(step.after)
                 self.note(f"**{step}**")
+                self.counted += self._has_effect(step)
                 self._do(step)
             self._wait()
             self._end_faults()
-            found = self._on_call.recover() or self._judged()
+            found = self._judged()
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
         return found
+
+    def _has_effect(self, step: Step) -> bool:
+        if step.verb == "cancel":
+            return not all(run.done() for run in self._begun_runs)
+        if step.verb in (*histories.ENDS, "crash"):
+            hosts = (host for role in step.targets for host in self._hosts[role])
+            return any(self._machines.said(host, "true", seconds=10, user="root") is not None for host in hosts)
+        return histories.counts(step)
 
     def _do(self, step: Step) -> None:
         match step.verb:
@@ -166,6 +187,10 @@ class Round:
                 self._machines.sql(primary, table.mistake, table.database, seconds=10)
             case "advice":
                 self._start(self._on_call.follow, self._on_call.command("detect"))
+            case "failover":
+                self._start(self._on_call.follow, self._command(step))
+            case "restore_table":
+                self._start(functools.partial(self._compare, TABLES[step.targets[0]]), self._command(step))
             case verb if verb in histories.OPERATIONS:
                 self._start(self._operate, self._command(step))
             case _fault:
@@ -195,11 +220,22 @@ class Round:
         self._begun_runs.append(self._background.submit(work, command))
 
     def _operate(self, command: str) -> None:
+        calm, name = self._on_call.calm, name_of(command)
         if not self._on_call.run(command).passed:
+            self._postponed += [command] if calm and name.startswith(ALWAYS_POSSIBLE) else []
             return
-        self._soak.changes.finish(name_of(command))
-        if name_of(command) == "rotate_repository_key":
-            self._on_call.run(self._on_call.command("verify"))
+        self._soak.changes.finish(name)
+        if name == "rotate_repository_key":
+            verified = self._on_call.run(self._on_call.command("verify"))
+            if not verified.passed and self._on_call.runs[-1].calm:
+                self._found.append(Finding("advice", f"verify fails after {name} has passed: {verified.error}"))
+
+    def _compare(self, table: Table, command: str) -> None:
+        """A later step may take the restored table away, so it is compared at once."""
+        if self._on_call.run(command).passed and (primary := self._machines.primary()):
+            rows = self._machines.sql(primary, ROWS.format(table.restored), table.database)
+            if rows not in (None, self._soak.rows[table]):
+                self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
 
     def _wait(self) -> None:
         for run in self._begun_runs:
@@ -218,11 +254,35 @@ class Round:
 
     def _judged(self) -> list[Finding]:
         try:
-            found = [finding for table in TABLES.values() for finding in self._mistake_undone(table)]
-            self._soak.readings.append(self._soak.reading())
+            if not (unhealthy := self._on_call.recover() or self._postponed_done()):
+                self._found += [finding for table in TABLES.values() for finding in self._mistake_undone(table)]
+                self._soak.readings.append(self._soak.reading())
+                return self._found + self._judge(self._soak.readings)
         except Unhealthy as error:
-            return [Finding("wrong verdict", f"status passed, but {error}")]
-        return found + judge.findings(self._soak.tellers.transfers(), self._on_call.runs, self._soak.readings)
+            unhealthy = [Finding("wrong verdict", f"status passed, but {error}")]
+        return self._found + unhealthy + self._judged_by_the_primary()
+
+    def _judged_by_the_primary(self) -> list[Finding]:
+        """A cluster that is not healthy may also have lost rows. The user's mistakes are still in its content."""
+        try:
+            now = self._soak.reading_of([self._soak.primary()], time.time())
+        except Unhealthy:
+            return []
+        return self._judge([*self._soak.readings, dataclasses.replace(now, content={})])
+
+    def _judge(self, readings: t.Sequence[Reading]) -> list[Finding]:
+        return judge.findings(self._soak.tellers.transfers(), self._on_call.runs, readings)
+
+    def _postponed_done(self) -> list[Finding]:
+        """Clients or the object store may be in the way of planned work. Without them, it must succeed."""
+        for command in self._postponed:
+            # The advice may end with another playbook.
+            self._on_call.follow(command)
+            last = [run for run in self._on_call.runs if run.playbook == name_of(command)][-1]
+            if not last.passed and not (result := self._on_call.run(command)).passed:
+                return [Finding("advice", f"{name_of(command)} fails on a healthy cluster: {result.error}")]
+            self._soak.changes.finish(name_of(command))
+        return self._on_call.recover() if self._postponed else []
 
     def _mistake_undone(self, table: Table) -> list[Finding]:
         """Only the user knows of a mistake, so `status` gives no advice for it."""

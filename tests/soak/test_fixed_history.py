@@ -18,4 +18,4 @@ client migration; +3 mistake reading; off primary; failover; wait;
 
 def test_a_failover_and_a_blackout_lose_nothing(lab: Lab) -> None:
     with soak.with_tellers(lab) as running:
-        assert soak.played(running, histories.parsed(STEPS), "fixed") == []
+        assert soak.played(running, histories.parsed(STEPS), "fixed")[0] == []

@@ -5,13 +5,21 @@
 
 from __future__ import annotations
 
-from histories import drawn, parsed, shortest, written
+from histories import ROUNDS, drawn, parsed, shortest, written
 
 
 def test_a_seed_gives_the_same_rounds_and_each_can_be_read_again() -> None:
     rounds = [written(drawn(7, number)) for number in range(500)]
     assert [parsed(text) for text in rounds] == [drawn(7, number) for number in range(500)]
     assert len(set(rounds)) > 490
+
+
+def test_each_deck_has_a_failover_two_switchovers_and_two_restores() -> None:
+    for seed in range(100):
+        rounds = [[step.verb for step in drawn(seed, number + 1)] for number in range(ROUNDS)]
+        assert sorted(verbs.count("restore") for verbs in rounds)[1:] == [1, 1]
+        assert sum(verbs.count("switchover") for verbs in rounds) >= 2
+        assert any("primary; failover; wait;" in written(drawn(seed, number + 1)) for number in range(ROUNDS))
 
 
 def test_steps_that_a_finding_does_not_need_are_left_out() -> None:

@@ -44,12 +44,13 @@ def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
         (FAILOVER, "old early new last", ["lost", "wrong verdict"]),
         (FAILOVER, "old early late new last invented", ["returned", "wrong verdict"]),
         (replace(FAILOVER, passed=False), "old early new last", ["lost"]),
-        (replace(FAILOVER, accepted=True), "old early new last", []),
-        (replace(FAILOVER, accepted=True), "old early new", ["lost", "wrong verdict"]),
-        (replace(FAILOVER, accepted=True), "early late new last", ["lost", "wrong verdict"]),
-        (replace(FAILOVER, accepted=True, passed=False, refused=True), "old early new last", ["lost"]),
-        (replace(FAILOVER, accepted=True, kept_until=30), "old early new last", []),
-        (replace(FAILOVER, accepted=True, kept_until=30), "old new last", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, kept_until=5), "old early new last", []),
+        (replace(FAILOVER, kept_until=5), "old early new", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, kept_until=5), "early late new last", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, kept_until=5, passed=False, refused=True), "old early new last", ["lost"]),
+        (replace(FAILOVER, kept_until=30), "old early new last", []),
+        (replace(FAILOVER, kept_until=30), "old new last", ["lost", "wrong verdict"]),
+        (replace(FAILOVER, kept_until=30), "old early late last", ["lost", "wrong verdict"]),
         (RESTORE, "old new last", []),
         (RESTORE, "old last", ["lost", "wrong verdict"]),
         (RESTORE, "new last", ["lost", "wrong verdict"]),
@@ -62,6 +63,12 @@ def kinds(now: Reading, run: Run = FAILOVER, *more: Transfer) -> list[str]:
 )
 def test_transfers_are_there_unless_a_person_gave_them_up(run: Run, there: str, found: list[str]) -> None:
     assert kinds(reading(100, there), run) == found
+
+
+def test_a_run_that_inherits_a_consent_may_not_lose_rows_of_the_new_primary() -> None:
+    runs = [replace(FAILOVER, kept_until=30), Run("rejoin", 75, 90, passed=True, kept_until=30)]
+    found = findings(TRANSFERS, runs, [reading(10, "old"), reading(100, "old early new")])
+    assert found[0].text == "1 acknowledged transfers are missing, such as last"
 
 
 def test_an_abandoned_transfer_does_not_return() -> None:
@@ -101,7 +108,7 @@ def test_each_member_has_all_money_and_its_content() -> None:
         (Run("rotate_passwords", 30, 90, passed=False, alone=True, calm=True), [35, 50], ["outage"]),
         (Run("switchover", 30, 90, passed=True, alone=True), [35, 70, 89], []),
         (Run("restore", 30, 90, passed=True, alone=True, calm=True), [35, 89], []),
-        (Run("failover", 30, 90, passed=True, alone=True), [35, 120], ["wrong verdict"]),
+        (Run("failover", 30, 90, passed=True, alone=True), [35, 80, 120], ["wrong verdict"]),
         (Run("failover", 30, 90, passed=True), [35, 120], []),
     ],
 )

@@ -17,13 +17,14 @@ LOST = [{"kind": "lost", "transfers": 7}, {"kind": "wrong verdict", "transfers":
 
 def row(**changes: t.Any) -> Row:
     steps = "client report; off primary; failover; wait; on primary"
-    return {"engine": "manual", "product": "new", "steps": steps, "minutes": 5, "findings": [], **changes}
+    return {"engine": "manual", "product": "new", "steps": steps, "counted": 2, "minutes": 5, "findings": [], **changes}
 
 
 def test_steps_count_since_the_last_finding_and_only_with_both_engines() -> None:
     rows = [row(product="old", findings=LOST), row(), row(findings=LOST), row(), row(engine="patroni")]
     assert of_product(rows, "new") == {"steps": 4, "wrong_verdicts": 1, "rows_lost": 7}
     assert of_product(rows[:-1], "new")["steps"] == 0
+    assert of_product([row(counted=300), row(engine="patroni")], "new")["steps"] == 6
 
 
 @pytest.mark.parametrize(
