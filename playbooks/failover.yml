@@ -31,14 +31,7 @@
     with_store: "{{ hostvars[any_member].pgbackrest_s3_endpoint | default('') | length > 0 }}"
     left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
     protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
-    windows: "{{ archive_read.windows | selectattr('timeline', '==', cluster.timeline) }}"
-    with_gap: "{{ windows | map(attribute='repo') | difference(windows | rejectattr('ends_in_gap') | map(attribute='repo')) | sort }}"
-    gap:
-      name: archive_has_no_gap
-      verdict: failed
-      reason: >-
-        repository {{ with_gap | join(' and ') }} has a gap in its WAL, and cannot restore the times between the gap and this run's backup.
-        Clients can write to {{ cluster.primary }}. Next, run the playbook rejoin
+    in_use: "{{ readable | difference([1] if repository_away else []) }}"
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
@@ -270,7 +263,7 @@
             state: present
             refill: true
           delegate_to: "{{ connected.primary | default(repository, true) }}"
-          loop: "{{ readable | difference([1] if repository_away else []) }}"
+          loop: "{{ in_use }}"
           register: completed
       rescue:
         # The backup matters more. A gap that remains decides the verdict.
@@ -296,12 +289,7 @@
 
     # After the backup, a gap of this failover would look like an old one.
     - name: Look for gaps in the archive
-      fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-        answer_within: 15
-        read_wal: false
-      delegate_to: "{{ cluster.primary }}"
-      register: archive_read
+      ansible.builtin.include_tasks: tasks/gaps_found.yml
 
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/backed_up.yml
@@ -318,16 +306,15 @@
       when: not nested
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"
-        more_checks: "{{ [gap] if with_gap else [] }}"
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + cluster.hazards | map(attribute='detail') + left_out | map('regex_replace', '^', 'Archiving to ') }}
+             + cluster.hazards | map(attribute='detail') + gaps.named + left_out | map('regex_replace', '^', 'Archiving to ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
-          {% for warning in cluster.hazards | map(attribute='detail') %}WARNING: {{ warning }}. {% endfor %}
+          {% for warning in cluster.hazards | map(attribute='detail') | list + gaps.named %}WARNING: {{ warning }}. {% endfor %}
           {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
       when: not nested

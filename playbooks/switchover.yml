@@ -119,11 +119,15 @@
         - name: Wait until the primary has moved and the old primary streams
           ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/switchover_ended.yml
 
+    # A run that finishes an earlier switchover has no plan.
+    - name: Store in a variable what the new primary has to do without
+      ansible.builtin.set_fact:
+        absent: "{{ cluster.members | selectattr('standing', '==', 'unseen') | map(attribute='name') if earlier is changed else plan.absent }}"
+
     - name: Connect the standbys to the new primary
       ansible.builtin.include_tasks: tasks/hanging_passed.yml
       vars: &gone
-        # A run that finishes an earlier switchover has no plan.
-        gone: "{{ plan.absent | default(cluster.members | selectattr('standing', '==', 'unseen') | map(attribute='name')) }}"
+        gone: "{{ absent }}"
 
     - name: Wait until standbys stream and archiving works
       ansible.builtin.include_tasks: tasks/protected_again.yml
@@ -135,7 +139,7 @@
       vars:
         outage_expected: false
         failures_allowed: false
-        required_phases: "{{ ['t10'] if plan.absent else ['t9', 't10'] }}"
+        required_phases: &phases "{{ ['t10'] if absent else ['t9', 't10'] }}"
         not_tested: >-
           {{ gateways | difference([gateway]) | map('regex_replace', '^', 'Clients of gateway ')
              | map('regex_replace', '$', ', which did not wait at the gateway') | list + plan.not_tested | default([]) }}
@@ -144,6 +148,6 @@
       ansible.builtin.include_tasks: tasks/service_proven.yml
       when: not nested and earlier is changed
       vars:
-        required_phases: [t9, t10]
+        required_phases: *phases
         not_tested:
           - "The switchover itself, which an earlier run began"
