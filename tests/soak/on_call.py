@@ -57,7 +57,7 @@ class OnCall:
         self.runs: list[Run] = []
         #: By the text of a restore's target: its time.
         self.targets: dict[str, float] = {}
-        self.faults_ended = False
+        self.faults_ended = self._left = False
         self._machines, self._folder, self._note = machines, folder, note
         self._running: set[int] = set()
         self._disturbances = self._begun = 0
@@ -105,11 +105,16 @@ class OnCall:
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(group, signal.SIGKILL)
 
+    def leave(self) -> None:
+        """Kill the running playbooks, and follow no more advice."""
+        self._left = True
+        self.cancel()
+
     def follow(self, command: str) -> Result:
         """Run a command and its advice, until there is none, or none that is new."""
         seen = {command}
         result = self.run(command)
-        while result.advised and result.advised not in seen and len(seen) < CHAIN:
+        while result.advised and result.advised not in seen and len(seen) < CHAIN and not self._left:
             seen.add(result.advised)
             result = self.run(result.advised)
         return result

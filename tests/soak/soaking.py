@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import contextlib
-import dataclasses
 import functools
 import time
 import typing as t
@@ -105,17 +104,17 @@ class Soak:
         follow = f"SELECT application_name FROM pg_stat_replication WHERE replay_lsn >= '{lsn}'"
         if not eventually(lambda: {primary, *self.ask(primary, follow).split()} >= {*members}, seconds=HEALTHY_SECONDS):
             raise Unhealthy(f"only {self.ask(primary, follow).split()} follow {primary}")
-        return self.reading_of(members, now)
-
-    def reading_of(self, members: t.Sequence[str], now: float) -> Reading:
-        """:raises Unhealthy: there is not one primary, or one of these members does not answer."""
-        transfers = frozenset(self.ask(self.primary(), "SELECT id FROM transfer", "bank").split())
-        sums = {member: self.ask(member, MONEY, "bank").split("|") for member in members}
-        money = {member: (int(total), int(differing)) for member, (total, differing) in sums.items()}
         content = {member: frozenset((self.machines.said(member, CONTENT) or "").splitlines()) for member in members}
         if not all(content.values()):
             raise Unhealthy(f"pg_dump fails on {[member for member in members if not content[member]]}")
-        return Reading(now, transfers, money, content)
+        return Reading(now, self.transfers(primary), {member: self.money(member) for member in members}, content)
+
+    def transfers(self, member: str) -> frozenset[str]:
+        return frozenset(self.ask(member, "SELECT id FROM transfer", "bank").split())
+
+    def money(self, member: str) -> tuple[int, int]:
+        total, differing = self.ask(member, MONEY, "bank").split("|")
+        return int(total), int(differing)
 
 
 class Round:
@@ -151,6 +150,9 @@ class Round:
                 self._copied = self._hosts[step.targets[0]]
                 self._machines.copy_disk(*self._copied)
         with self._until_judged:
+            # Even after an error, no run of this round may reach the next lab.
+            self._until_judged.enter_context(self._background)
+            self._until_judged.callback(self._on_call.leave)
             for step in steps:
                 time.sleep(step.after)
                 self.note(f"**{step}**")
@@ -221,20 +223,25 @@ class Round:
 
     def _operate(self, command: str) -> None:
         calm, name = self._on_call.calm, name_of(command)
-        if not self._on_call.run(command).passed:
-            self._postponed += [command] if calm and name.startswith(ALWAYS_POSSIBLE) else []
-            return
-        self._soak.changes.finish(name)
-        if name == "rotate_repository_key":
-            verified = self._on_call.run(self._on_call.command("verify"))
-            if not verified.passed and self._on_call.runs[-1].calm:
-                self._found.append(Finding("advice", f"verify fails after {name} has passed: {verified.error}"))
+        if self._on_call.run(command).passed:
+            self._finish(name)
+        elif calm and name.startswith(ALWAYS_POSSIBLE):
+            self._postponed.append(command)
+
+    def _finish(self, operation: str) -> None:
+        self._soak.changes.finish(operation)
+        verify = self._on_call.command("verify")
+        if operation == "rotate_repository_key" and not self._on_call.run(verify).passed:
+            if self._on_call.runs[-1].calm:
+                self._found.append(Finding("advice", f"verify fails after {operation} has passed"))
+            self._postponed.append(verify)
 
     def _compare(self, table: Table, command: str) -> None:
         """A later step may take the restored table away, so it is compared at once."""
         if self._on_call.run(command).passed and (primary := self._machines.primary()):
-            rows = self._machines.sql(primary, ROWS.format(table.restored), table.database)
-            if rows not in (None, self._soak.rows[table]):
+            ask = functools.partial(self._machines.sql, primary, database=table.database)
+            missing = self._on_call.runs[-1].alone and ask(f"SELECT to_regclass('{table.restored}')") == ""
+            if missing or ask(ROWS.format(table.restored)) not in (None, self._soak.rows[table]):
                 self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
 
     def _wait(self) -> None:
@@ -263,12 +270,16 @@ class Round:
         return self._found + unhealthy + self._judged_by_the_primary()
 
     def _judged_by_the_primary(self) -> list[Finding]:
-        """A cluster that is not healthy may also have lost rows. The user's mistakes are still in its content."""
+        """A cluster that is not healthy may also have lost rows. A primary that serves nobody may just be outdated."""
+        now = time.time()
         try:
-            now = self._soak.reading_of([self._soak.primary()], time.time())
+            primary = self._soak.primary()
+            if not eventually(lambda: self._soak.tellers.served(primary, since=now), seconds=HEALTHY_SECONDS):
+                return []
+            reading = Reading(now, self._soak.transfers(primary), {primary: self._soak.money(primary)}, content={})
         except Unhealthy:
             return []
-        return self._judge([*self._soak.readings, dataclasses.replace(now, content={})])
+        return self._judge([*self._soak.readings, reading])
 
     def _judge(self, readings: t.Sequence[Reading]) -> list[Finding]:
         return judge.findings(self._soak.tellers.transfers(), self._on_call.runs, readings)
@@ -281,7 +292,7 @@ class Round:
             last = [run for run in self._on_call.runs if run.playbook == name_of(command)][-1]
             if not last.passed and not (result := self._on_call.run(command)).passed:
                 return [Finding("advice", f"{name_of(command)} fails on a healthy cluster: {result.error}")]
-            self._soak.changes.finish(name_of(command))
+            self._finish(name_of(command))
         return self._on_call.recover() if self._postponed else []
 
     def _mistake_undone(self, table: Table) -> list[Finding]:
