@@ -13,6 +13,12 @@ import pytest
 
 TOP = Path(__file__).resolve().parents[2]
 MINUTES = 60
+#: The steps of the scenario bookworm that `make test` leaves out.
+NOT_IN_CI = {
+    "RESILIENCE_SECOND_RUN": "idempotence",
+    "RESILIENCE_LONG_DRILL": "side_effect ../drills/primary_host_lost.yml",
+    "RESILIENCE_DRILLED": "primary_host_lost",
+}
 
 
 @pytest.mark.parametrize(("scenario", "tests"), [("patroni", ""), ("bookworm", "one_release")])
@@ -20,5 +26,5 @@ def test_the_molecule_scenario_passes(scenario: str, tests: str) -> None:
     # Settings of this test run do not apply to the scenario, for example the file for verdicts.
     clean = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "PYTEST", "RESILIENCE"))}
     command = ["make", "lab-test", f"SCENARIOS={scenario}"]
-    environment = {**clean, "RESILIENCE_LAB_TESTS": tests, "RESILIENCE_SECOND_RUN": "idempotence"}
+    environment = {**clean, **NOT_IN_CI, "RESILIENCE_LAB_TESTS": tests}
     subprocess.run(command, cwd=TOP, env=environment, stdin=subprocess.DEVNULL, timeout=MINUTES * 60, check=True)

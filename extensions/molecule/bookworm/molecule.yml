@@ -5,9 +5,9 @@ scenario:
     - destroy
     - create
     - converge
-    # Debian 13 tests the second run in CI. `make acceptance` sets this to idempotence; the step cleanup does nothing.
+    # CI tests a second run and a failover on Debian 13. `make acceptance` sets these two steps; the step cleanup does nothing.
     - ${RESILIENCE_SECOND_RUN:-cleanup}
-    - side_effect ../drills/primary_host_lost.yml
+    - ${RESILIENCE_LONG_DRILL:-cleanup}
     - side_effect ../drills/runbooks.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - destroy
@@ -16,4 +16,4 @@ verifier:
     # Expression for pytest -m.
     m: ${RESILIENCE_LAB_TESTS:-not one_release}
   env:
-    RESILIENCE_SCENARIOS: primary_host_lost gateway_down replay_paused
+    RESILIENCE_SCENARIOS: gateway_down replay_paused ${RESILIENCE_DRILLED}
