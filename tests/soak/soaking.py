@@ -270,7 +270,7 @@ class Round:
         return self._found + unhealthy + self._judged_by_the_primary()
 
     def _judged_by_the_primary(self) -> list[Finding]:
-        """A cluster that is not healthy may also have lost rows. A primary that serves nobody may just be outdated."""
+        """Count the rows of an unhealthy cluster, if its primary commits. Otherwise, it may be a replaced primary."""
         now = time.time()
         try:
             primary = self._soak.primary()
