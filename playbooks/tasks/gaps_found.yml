@@ -19,7 +19,7 @@
   vars:
     gaps_windows: "{{ archive_read.windows | selectattr('timeline', '==', cluster.timeline) }}"
     gaps_broken: "{{ gaps_windows | map(attribute='repo') | difference(gaps_windows | rejectattr('ends_in_gap') | map(attribute='repo')) | sort }}"
-    gaps_silent: "{{ in_use | difference(archive_read.timelines | map(attribute='repo')) | sort }}"
+    gaps_silent: "{{ in_use | difference(gaps_windows | map(attribute='repo')) | sort }}"
     open_gap:
       name: archive_has_no_gap
       verdict: failed
@@ -29,4 +29,6 @@
     unread:
       name: archive_was_read
       verdict: unknown
-      reason: repository {{ gaps_silent | join(' and ') }} did not answer, so its WAL may have a gap. The playbook status reads it again
+      reason: >-
+        repository {{ gaps_silent | join(' and ') }} did not answer, or had no backup that leads to timeline {{ cluster.timeline }}.
+        So it may not restore the times before the failover's backup. The playbook status reads it again
