@@ -46,3 +46,13 @@ def test_a_failover_archives_the_last_segments_of_the_old_primary_or_names_the_g
     status = lab.play("status", tmp_path, confirm=None)
     assert ("WAL segments are missing" in status.said) == (segments == 40), status.said
     assert ("has a gap in its WAL" in moved.said) == (segments == 40), moved.said
+
+
+def test_a_failover_does_not_pass_with_a_repository_that_has_no_backup(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    for command in ("stop", "stanza-delete --repo=2 --force", "start", "stanza-create"):
+        lab.said("repo-a", f"cd / && runuser -u postgres -- pgbackrest --stanza=lab {command}")
+    subprocess.run(lab.podman(lab.primary, "kill"), check=True, capture_output=True)
+    moved = lab.play("failover", tmp_path, seconds=SECONDS)
+    assert moved.rc != 0, moved.said
+    assert "(verdict unknown): repository 2" in moved.said, moved.said
