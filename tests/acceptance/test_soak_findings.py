@@ -50,9 +50,9 @@ def test_a_failover_archives_the_last_segments_of_the_old_primary_or_names_the_g
 
 def test_a_failover_does_not_pass_with_a_repository_that_has_no_backup(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab
-    for command in ("stop", "stanza-delete --repo=2 --force", "start", "stanza-create"):
-        lab.said("repo-a", f"cd / && runuser -u postgres -- pgbackrest --stanza=lab {command}")
+    lab.said("repo-a", "rm -r /var/lib/pgbackrest/archive/lab /var/lib/pgbackrest/backup/lab")
+    lab.said("repo-a", "cd / && runuser -u postgres -- pgbackrest --stanza=lab stanza-create")
     subprocess.run(lab.podman(lab.primary, "kill"), check=True, capture_output=True)
     moved = lab.play("failover", tmp_path, seconds=SECONDS)
     assert moved.rc != 0, moved.said
-    assert "(verdict unknown): repository 2" in moved.said, moved.said
+    assert "(verdict unknown): repository 1" in moved.said, moved.said

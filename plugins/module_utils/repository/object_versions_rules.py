@@ -22,6 +22,8 @@ DAY = 86400.0
 #: Files that pgBackRest overwrites in normal operation. Every server archives its histories again, with new encryption.
 REWRITTEN = ("archive.info", "archive.info.copy", "backup.info", "backup.info.copy", "backup.manifest.copy")
 REWRITTEN_ENDS = (".history", ".backup")
+#: The last segment of a timeline. pgBackRest may write it twice after a promotion, and no recovery reads it.
+PARTIAL = ".partial-"
 MANIFEST = "backup.manifest"
 #: Folder of a later key generation, within the folder of the first one.
 GENERATION = re.compile(r"key-\d+/")
@@ -182,7 +184,7 @@ def first_after(history: t.Sequence[Version], moment: float) -> float:
 
 def rewritten(key: str) -> bool:
     name = key.rpartition("/")[2]
-    return name in REWRITTEN or name.endswith(REWRITTEN_ENDS)
+    return name in REWRITTEN or name.endswith(REWRITTEN_ENDS) or PARTIAL in name
 
 
 def original(key: str, history: t.Sequence[Version], backups: Backups, prefix: str) -> Version | None:

@@ -103,6 +103,14 @@ def test_changes_by_pgbackrest_are_no_damage(bucket: Bucket) -> None:
     assert bucket.damages() == []
 
 
+def test_only_a_partial_segment_may_be_written_twice(bucket: Bucket) -> None:
+    partial = segment(4).replace("-0", ".partial-0")
+    for key in (partial, segment(5)):
+        bucket.put(key, 10 * DAY, "salt one")
+        bucket.put(key, 10 * DAY + 1, "salt two")
+    assert bucket.damages() == [Damage(segment(5), "overwritten", 10 * DAY + 1)]
+
+
 def test_a_backup_expires_when_the_next_one_is_older_than_the_retention(bucket: Bucket) -> None:
     for name in ("backup.manifest", "backup.manifest.copy", "bundle/1"):
         bucket.delete(f"{FULL}/{name}", 37 * DAY + 9)
