@@ -1,7 +1,8 @@
 # Linters and tests. CI runs `make test`. `make acceptance` runs the tests that take too long for CI.
 
 IN_VENV := PATH="$(CURDIR)/.venv/bin:$$PATH"
-SCENARIOS ?= default bookworm
+# `make acceptance` runs the scenarios bookworm and patroni.
+SCENARIOS ?= default
 SHELL_SCRIPTS = $(shell git ls-files --cached --others --exclude-standard \
   | xargs -r awk 'FNR == 1 && /^.!(\/usr\/bin\/env bash|\/bin\/(ba)?sh)$$/ { print FILENAME } { nextfile }')
 
@@ -9,7 +10,7 @@ LAB_TESTS = $(SCENARIOS:%=lab-test-%)
 # Number of parts of `make test` that run at the same time. With JOBS=1, their output appears at once, not when a part ends.
 JOBS ?= 2
 # This order uses two cores evenly, and shows a lint error within minutes.
-PARTS = $(firstword $(LAB_TESTS)) lint $(wordlist 2,9,$(LAB_TESTS)) slow sanity unit
+PARTS = $(LAB_TESTS) lint slow sanity unit
 
 .PHONY: test test-fast lint unit slow sanity docs lab-test acceptance $(LAB_TESTS)
 

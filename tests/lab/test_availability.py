@@ -12,10 +12,7 @@ import typing as t
 from datetime import datetime
 from pathlib import Path
 
-import pytest
 from lab_hosts import Lab
-
-pytestmark = pytest.mark.one_release
 
 RECORD = "/var/lib/fraiseql-resilience/availability"
 FAULT_SECONDS = 6.0

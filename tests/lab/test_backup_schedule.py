@@ -13,8 +13,6 @@ import pytest
 from lab_hosts import Lab
 from prometheus_client.parser import text_string_to_metric_families
 
-pytestmark = pytest.mark.one_release
-
 SCHEDULED = ("1-full", "1-incr", "2-full")
 TIMERS = [*(f"resilience-backup@{name}.timer" for name in SCHEDULED), "resilience-backup-metrics.timer"]
 METRICS = "/var/lib/prometheus/node-exporter/resilience_backup.prom"

@@ -12,8 +12,6 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from lab_hosts import Lab, eventually
 
-pytestmark = pytest.mark.one_release
-
 MARKER = "/var/lib/fraiseql-resilience/fenced"
 HOLD = "/var/lib/fraiseql-resilience/hold.json"
 #: Must be longer than the test: if the listener ends before it is stopped, the test fails.

@@ -16,8 +16,6 @@ import pytest
 from lab_hosts import Lab
 from outside import prometheus, receiver
 
-pytestmark = pytest.mark.one_release
-
 #: A message usually arrives after 20 s, but much later on a busy machine. `make bench ONLY=paging` has a limit of 60 s.
 PAGE_SECONDS = 300
 

@@ -12,8 +12,6 @@ from pathlib import Path
 import pytest
 from lab_hosts import Lab
 
-pytestmark = pytest.mark.one_release
-
 SCRATCH = "/var/lib/fraiseql-resilience/scratch"
 RESULTS = "cat /var/lib/fraiseql-resilience/verifications/*/results.jsonl"
 #: Timeout in seconds for a playbook that restores a complete backup.

@@ -15,8 +15,6 @@ from pathlib import Path
 import pytest
 from lab_hosts import Lab
 
-pytestmark = pytest.mark.one_release
-
 WIRE = Path(__file__).resolve().parent / "wire.py"
 #: Seconds after which the capture ends, even if the test was killed.
 SECONDS = 300

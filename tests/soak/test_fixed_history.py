@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""One round of the soak, for a lab after move_in.yml. No molecule scenario runs it yet."""
+"""One round of the soak, which the molecule scenario default plays on its cluster in use."""
 
 from __future__ import annotations
 

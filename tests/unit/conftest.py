@@ -55,6 +55,7 @@ SLOW_FILES = (
 )
 #: Faults and rare cases that take too long for CI. Only ``make acceptance`` runs them.
 ACCEPTANCE_FILES = (
+    "playbooks/test_incident.py",
     "playbooks/test_incident_monitored.py",
     "playbooks/test_runbook_commands.py",
     "plugins/action/test_incident_channel.py",
@@ -83,7 +84,6 @@ LONGEST_FILES = (
     "test_backup_verify.py",
     "test_site_check.py",
     "test_other_sites.py",
-    "test_incident.py",
     "test_restore_table.py",
     "test_health_faults.py",
 )

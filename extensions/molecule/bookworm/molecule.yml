@@ -5,15 +5,11 @@ scenario:
     - destroy
     - create
     - converge
-    # CI tests a second run and a failover on Debian 13. `make acceptance` sets these two steps; the step cleanup does nothing.
-    - ${RESILIENCE_SECOND_RUN:-cleanup}
-    - ${RESILIENCE_LONG_DRILL:-cleanup}
+    - idempotence
+    - side_effect ../drills/primary_host_lost.yml
     - side_effect ../drills/runbooks.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - destroy
 verifier:
-  options:
-    # Expression for pytest -m.
-    m: ${RESILIENCE_LAB_TESTS:-not one_release}
   env:
-    RESILIENCE_SCENARIOS: gateway_down replay_paused ${RESILIENCE_DRILLED}
+    RESILIENCE_SCENARIOS: gateway_down replay_paused primary_host_lost

@@ -17,6 +17,7 @@ scenario:
     - idempotence
     - side_effect ../drills/region_lost.yml
     - verify ../../../tests/lab ../../../tests/evidence
+    - verify ../../../tests/soak
     - destroy
 verifier:
   env:
