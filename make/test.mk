@@ -69,8 +69,8 @@ lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates 
 
 # README.md's command creates the Debian 13 lab. The environment keeps it apart from your own lab, and from the time of day.
 README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/default RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/default \
-  LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e @extensions/molecule/vars/timers.yml \
-  -e @extensions/molecule/vars/in_use.yml"
+  LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e lab_compile_once=true \
+  -e @extensions/molecule/vars/timers.yml -e @extensions/molecule/vars/in_use.yml"
 
 lab-test-default: setup
 	$(README_LAB) $(MAKE) lab-down

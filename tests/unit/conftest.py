@@ -77,13 +77,12 @@ ACCEPTANCE_FILES = (
     "roles/monitoring/test_two_observers.py",
     "roles/pgbackrest/test_key_rotation.py",
     "roles/pgbackrest/test_receiver_fork.py",
+    "roles/test_other_sites.py",
     "roles/verification/test_programs.py",
 )
 #: The files that take longest, longest first. They start first, so that both processes of ``make slow`` end together.
 LONGEST_FILES = (
     "test_backup_verify.py",
-    "test_site_check.py",
-    "test_other_sites.py",
     "test_restore_table.py",
     "test_health_faults.py",
 )

@@ -38,7 +38,8 @@ esac""",
 HOSTS = {"a1": "members", "b1": "members", "repo": "repositories", "obs": "observers"}
 
 
-@pytest.mark.parametrize("engine", ["manual", pytest.param("patroni", marks=pytest.mark.acceptance)])
+@pytest.mark.acceptance
+@pytest.mark.parametrize("engine", ["manual", "patroni"])
 def test_check_mode_works_on_hosts_without_any_setup(tmp_path: Path, engine: str) -> None:
     try:
         pwd.getpwnam("postgres")

@@ -393,6 +393,7 @@ backup_verify.act(json.loads(sys.argv[2]), check_mode=False, run=command.run)
 """
 
 
+@pytest.mark.acceptance
 @pytest.mark.parametrize("program", ["pgbackrest --config", "pg_amcheck"])
 def test_a_killed_verification_leaves_no_process(protected: Protected, fork: Fork, state: Path, program: str) -> None:
     archive = sorted(fork.repository.rglob("*"))
