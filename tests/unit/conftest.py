@@ -55,10 +55,16 @@ SLOW_FILES = (
 )
 #: Faults and rare cases that take too long for CI. Only ``make acceptance`` runs them.
 ACCEPTANCE_FILES = (
+    "playbooks/test_awx.py",
+    "playbooks/test_configure_planned.py",
+    "playbooks/test_detect.py",
     "playbooks/test_incident.py",
     "playbooks/test_incident_monitored.py",
     "playbooks/test_runbook_commands.py",
+    "plugins/action/test_continuity.py",
     "plugins/action/test_incident_channel.py",
+    "plugins/action/test_runbook.py",
+    "plugins/action/test_training.py",
     "plugins/module_utils/backup/test_unusual_content.py",
     "plugins/modules/test_configuration_patroni.py",
     "plugins/modules/test_receiver_trial.py",
@@ -67,6 +73,8 @@ ACCEPTANCE_FILES = (
     "plugins/modules/test_restored_table_search.py",
     "plugins/modules/test_s3_repository_postgresql.py",
     "plugins/modules/test_s3_repository_restore.py",
+    "roles/application/test_application.py",
+    "roles/application/test_checks.py",
     "roles/backup/test_backup_faults.py",
     "roles/gateway/test_password_turns.py",
     "roles/gateway/test_try_haproxy.py",
@@ -77,6 +85,8 @@ ACCEPTANCE_FILES = (
     "roles/monitoring/test_two_observers.py",
     "roles/pgbackrest/test_key_rotation.py",
     "roles/pgbackrest/test_receiver_fork.py",
+    "roles/postgresql/test_try_postgresql.py",
+    "roles/responder/test_responder.py",
     "roles/test_other_sites.py",
     "roles/verification/test_programs.py",
 )
@@ -84,6 +94,8 @@ ACCEPTANCE_FILES = (
 LONGEST_FILES = (
     "test_backup_verify.py",
     "test_restore_table.py",
+    "test_restore_with_tablespace.py",
+    "test_hostile_database.py",
     "test_health_faults.py",
 )
 
