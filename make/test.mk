@@ -75,7 +75,7 @@ README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/default RESILIENCE_EVIDENCE
 lab-test-default: setup
 	$(README_LAB) $(MAKE) lab-down
 	$(README_LAB) $(MAKE) drill
-	$(IN_VENV) RESILIENCE_DRILLED="primary_host_lost data_loss" molecule test --no-command-borders
+	$(IN_VENV) RESILIENCE_DRILLED="planned_switchover primary_host_lost data_loss" molecule test --no-command-borders
 
 $(filter-out lab-test-default,$(LAB_TESTS)): lab-test-%: setup
 	$(IN_VENV) molecule test --no-command-borders --scenario-name $*

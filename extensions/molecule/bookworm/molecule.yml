@@ -8,9 +8,8 @@ scenario:
     - idempotence
     - side_effect ../drills/primary_host_lost.yml
     - side_effect ../drills/runbooks.yml
-    - side_effect ../drills/region_lost.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - destroy
 verifier:
   env:
-    RESILIENCE_SCENARIOS: gateway_down replay_paused primary_host_lost region_lost
+    RESILIENCE_SCENARIOS: gateway_down replay_paused primary_host_lost

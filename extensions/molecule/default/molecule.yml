@@ -15,10 +15,10 @@ scenario:
     - converge
     - side_effect ../move_in.yml
     - idempotence
-    - side_effect ../drills/planned_switchover.yml
+    - side_effect ../drills/region_lost.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - verify ../../../tests/soak
     - destroy
 verifier:
   env:
-    RESILIENCE_SCENARIOS: planned_switchover ${RESILIENCE_DRILLED}
+    RESILIENCE_SCENARIOS: region_lost ${RESILIENCE_DRILLED}
