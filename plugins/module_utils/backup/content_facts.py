@@ -76,9 +76,10 @@ class Content:
 class Reading:
     """Sessions that read the databases. Each session takes its snapshot before it reads."""
 
-    def __init__(self, server: LocalServer, limits: Limits) -> None:
+    def __init__(self, server: LocalServer, limits: Limits, *, of_copy: bool = False) -> None:
         self.server = server
         self.limits = limits
+        self.of_copy = of_copy
         self.token = f"resilience-content-{secrets.token_hex(4)}"
         self._sessions: list[tuple[str, Future[Completed]]] = []
         self._pool: ThreadPoolExecutor | None = None
@@ -91,7 +92,9 @@ class Reading:
         wanted = [(name, part) for name in databases for part in range(self.limits.sessions)]
         self._pool = ThreadPoolExecutor(max_workers=len(wanted) or 1)
         for name, part in wanted:
-            script = content_sql.session(self.token, self.limits.bytes, part, self.limits.sessions)
+            script = content_sql.session(
+                self.token, self.limits.bytes, part, self.limits.sessions, of_copy=self.of_copy
+            )
             self._sessions.append((name, self._pool.submit(self._read, name, script)))
         try:
             poll(self._ready, timeout=BEGIN_SECONDS, interval=POLL_SECONDS, what="each session has its snapshot")
@@ -138,7 +141,7 @@ class Reading:
 def of_copy(server: LocalServer, limits: Limits) -> tuple[Reading, dict[str, t.Any]]:
     """Start to read a cluster to which no client writes. Also returns its global objects."""
     cluster, databases = of_cluster(server)
-    reading = Reading(server, limits)
+    reading = Reading(server, limits, of_copy=True)
     reading.begin(databases)
     return reading, cluster
 
@@ -210,7 +213,9 @@ def unmoved(before: Content, after: Content) -> Content:
 
 
 def _whole(server: LocalServer, limits: Limits) -> Content:
-    reading, cluster = of_copy(server, limits)
+    cluster, databases = of_cluster(server)
+    reading = Reading(server, limits)
+    reading.begin(databases)
     found = reading.end()
     found.cluster = cluster
     return found
@@ -288,7 +293,7 @@ def _take_in(found: Content, database: str, done: Completed) -> None:
             if any(facts.get("oversized") for facts in said.get("relations", {}).values()):
                 counted |= said.pop("relations")
             for kind, facts in said.items():
-                mine[kind].update(facts or {})
+                mine.setdefault(kind, {}).update(facts or {})
     reason = _reason(done.stderr.strip())
     if wanted is None:
         if lacking := lacking_rules.of(done.stderr):

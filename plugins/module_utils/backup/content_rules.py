@@ -134,12 +134,19 @@ def _catalog(name: str) -> bool:
 
 
 def _sequences(expected: Facts, found: Facts) -> Check:
-    """Check that no sequence is behind: it would return a value twice. It may be ahead, as WAL logs it in advance."""
+    """Check that no sequence is behind: it would return a value twice.
+
+    WAL logs values in advance, and a standby shows the last of them. So a copy may be ahead of a primary. And a copy of
+    a primary's files may be behind a standby, by exactly the values that this primary has not used.
+    """
     was, now = (_by_database(side, "sequences") for side in (expected, found))
+    unused = _by_database(found, "unused") if expected.get("how") == "standby" else {}
     faults = [f"{name} is missing" for name in sorted(was.keys() - now.keys())]
     for name in sorted(was.keys() & now.keys()):
         last, step = was[name]["last"], was[name]["step"]
         here = now[name]["last"]
+        if here is not None and here + unused.get(name, 0) * step == last:
+            continue
         if last is not None and (here is None or (here - last) * step < 0):
             faults.append(f"{name} is at {here} and was at {last}")
     if faults:
@@ -196,7 +203,9 @@ def _databases(databases: Facts) -> dict[str, t.Any]:
 
 def _by_database(side: Facts, kind: str) -> dict[str, t.Any]:
     return {
-        f"{database}: {name}": facts for database, one in side["databases"].items() for name, facts in one[kind].items()
+        f"{database}: {name}": facts
+        for database, one in side["databases"].items()
+        for name, facts in one.get(kind, {}).items()
     }
 
 

@@ -6,6 +6,7 @@
 {"wanted": ["public.t", …]}                                       relations that this session will read
 {"relations": {"public.t": {"rows", "hash", "bytes", "written"}}} hash is null if rows are only counted
 {"sequences": {"public.s": {"last", "step"}}}                     last is null if the sequence was never used
+{"unused": {"public.s": 26}}                                      values after last that WAL has logged; only of a copy
 {"extensions": {"hstore": "1.8"}}, {"large_objects": {"count"}}, {"counts": {"indexes", "constraints", …}}
 """
 
@@ -52,6 +53,15 @@ SELECT format($$
     FROM pg_sequence s JOIN pg_class c ON c.oid = s.seqrelid JOIN pg_namespace n ON n.oid = c.relnamespace
    WHERE c.relpersistence = 'p' AND s.seqrelid = ANY (%L::oid[])$$, array_agg(seqrelid))
   FROM (SELECT seqrelid, row_number() OVER () / 50 AS batch FROM pg_sequence) AS numbered GROUP BY batch
+\gexec
+"""
+#: Only for a copy, before pg_amcheck calls an owner's functions there. An owner could put a view in a sequence's place.
+UNUSED = r"""
+SELECT format($$SELECT json_build_object('unused', json_object_agg(column1, column2)) FROM (VALUES %s) AS one$$,
+              string_agg(format('(%1$L, (SELECT log_cnt FROM %1$s))', name), ', '))
+  FROM (SELECT format('%I.%I', nspname, relname) AS name, row_number() OVER () / 50 AS batch
+          FROM pg_class JOIN pg_namespace n ON n.oid = relnamespace
+         WHERE relkind = 'S' AND relpersistence = 'p') AS numbered GROUP BY batch
 \gexec
 """
 OBJECTS = """
@@ -127,7 +137,7 @@ SELECT current_setting('synchronous_commit') = 'remote_apply'
 """
 
 
-def session(token: str, limit: int | None, part: int, sessions: int) -> str:
+def session(token: str, limit: int | None, part: int, sessions: int, *, of_copy: bool) -> str:
     """Return the script of one session: take the snapshot, report it, and read this session's part of the relations.
 
     :param limit: hash the smallest relations up to this total of bytes; None: hash all.
@@ -137,6 +147,7 @@ def session(token: str, limit: int | None, part: int, sessions: int) -> str:
     return "\n".join(
         [
             SEQUENCES if part == 0 else "",
+            UNUSED if part == 0 and of_copy else "",
             r"\set ON_ERROR_ROLLBACK on",
             "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;",
             "SELECT '{}';",

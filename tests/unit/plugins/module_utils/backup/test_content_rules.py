@@ -58,6 +58,16 @@ def test_a_sequence_may_be_ahead_but_not_behind(last: int | None, verdict: str |
     assert found.get("content: sequences", (None,))[0] == verdict
 
 
+@pytest.mark.parametrize("how", ["standby", "primary"])
+@pytest.mark.parametrize("unused", [2, 3, 4])
+def test_a_sequence_may_be_behind_a_standby_by_exactly_its_unused_values(how: str, unused: int) -> None:
+    sequences = {"public.up": {"last": 7, "step": 1}, "public.down": {"last": -7, "step": -1}}
+    found = copy.deepcopy(HELD)
+    app(found).update(sequences=sequences, unused=dict.fromkeys(sequences, unused))
+    passed = all(check.verdict.value == "passed" for check in judge.compare({**HELD, "how": how}, found))
+    assert passed == ((how, unused) == ("standby", 3))
+
+
 def test_a_descending_sequence_is_behind_if_it_is_higher() -> None:
     assert compared(lambda side: app(side)["sequences"]["public.down"].update(last=-42)) == {}
     assert "content: sequences" in compared(lambda side: app(side)["sequences"]["public.down"].update(last=-9))

@@ -77,6 +77,22 @@ def verified(cluster: real.Cluster) -> dict[str, Check]:
     return {check.name.split(":")[0]: check for check in reversed(found.checks) if check.verdict is not Verdict.PASSED}
 
 
+def test_the_sequences_of_a_primarys_files_equal_those_that_wal_has_logged(cluster: real.Cluster) -> None:
+    kinds = ("", "INCREMENT -3", "CACHE 5", "MAXVALUE 20", "MAXVALUE 5 CYCLE")
+    for number, kind in enumerate(kinds):
+        name = f'"s %s {number}"'
+        cluster.sql(f"CREATE SEQUENCE {name} {kind}; SELECT nextval('{name}') FROM generate_series(1, 7)")
+    reading, objects = content_facts.of_copy(LocalServer.of(member(cluster), command.run), content_facts.Limits())
+    files = {**reading.end().as_dict(), "cluster": objects}
+    # Crash recovery replays WAL as a standby does.
+    cluster.control("data", "restart", "--mode=immediate", f"--log={cluster.folder}/data.log")
+    replayed = {**content(cluster), "how": "standby"}
+    was, now = (side["databases"]["postgres"]["sequences"] for side in (files, replayed))
+    assert sum(was[name] != now[name] for name in was) == len(kinds)
+    [check] = [one for one in content_rules.compare(replayed, files) if one.name == "content: sequences"]
+    assert check.verdict is Verdict.PASSED, check.reason
+
+
 def test_more_tables_and_sequences_than_the_lock_table_holds_are_read(cluster: real.Cluster) -> None:
     each = "SELECT format('{}', n) FROM generate_series(1, 2500) AS n \\gexec\n"
     cluster.ask("postgres", "postgres", each.format("CREATE TABLE t%1$s (); CREATE SEQUENCE s%1$s"))
