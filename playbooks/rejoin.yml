@@ -203,7 +203,16 @@
 - name: Sign the evidence of the rejoin
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
+  vars:
+    cut_off: "{{ repositories.results | selectattr('left_out', 'defined') | selectattr('left_out') | map(attribute='item') }}"
   tasks:
+    - name: Name the members that still leave out a repository
+      ansible.builtin.debug:
+        msg: >-
+          WARNING: {{ cut_off | join(' and ') }} cannot reach a repository, so it stays left out there. Next: repair the repository that
+          the playbook status names, or the connection to it, then run this command again.
+      when: not ansible_check_mode and cut_off | length > 0
+
     - name: Count the rows that this run has set aside
       ansible.builtin.include_tasks: tasks/rows_counted.yml
       when: not ansible_check_mode
@@ -245,6 +254,7 @@
           not_tested: >-
             {{ ['Whether clients noticed that members were missing']
                + (['Archiving, because ' ~ silent_repositories | join(' and ') ~ ' gave no answer'] if silent_repositories else [])
+               + cut_off | map('regex_replace', '^(.+)$', 'Archiving from \1 to a repository that it cannot reach')
                + hostvars.localhost.set_aside.not_tested
                + (['Rows that only a member had which Patroni has rewound or rebuilt'] if cluster.engine == 'patroni' else []) }}
       vars:

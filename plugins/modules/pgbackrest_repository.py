@@ -91,6 +91,12 @@ repositories:
   type: list
   elements: int
   sample: [2]
+left_out:
+  description: Numbers of the repositories that this host leaves out now.
+  returned: success
+  type: list
+  elements: int
+  sample: [1]
 refilled:
   description: Number of WAL segments and history files that were copied to the repository.
   returned: success, with O(state=present)
@@ -152,6 +158,7 @@ def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> d
     answer: dict[str, t.Any] = {
         "changed": after != before or bool(refilled),
         "repositories": used[1],
+        "left_out": lost_repository.left_out(after),
         "diff": {"before": told[0], "after": told[1]},
     }
     return answer if refilled is None else {**answer, "refilled": refilled}

@@ -170,6 +170,7 @@ def test_a_repository_that_still_does_not_answer_stays_left_out(member: Member) 
     member.answers = False
     answer = member.act("present", refill_from=2)
     assert (answer["changed"], answer["repositories"], answer["refilled"]) == (False, [2], 0)
+    assert answer["left_out"] == [1]
     assert [path.name for path in member.config.parent.iterdir() if path.name.startswith(".")] == []
 
 
