@@ -32,6 +32,11 @@
     left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
     protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
     in_use: "{{ readable | difference([1] if repository_away else []) }}"
+    # Also gaps from before the last backup, which do not decide the verdict.
+    warnings: >-
+      {{ cluster.hazards | map(attribute='detail') | list
+         + failover_archive.windows | selectattr('timeline', '==', cluster.timeline) | selectattr('ends_in_gap') | map(attribute='repo')
+           | unique | map('regex_replace', '^(.+)$', 'Repository \1 has a gap in its WAL') | list }}
     # Of two copies of the same WAL, use the longer one.
     carried: >-
       {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
@@ -287,12 +292,18 @@
         next_variables: {resilience_lost_region: null}
         changed: true
 
-    # After the backup, a gap of this failover would look like an old one.
-    - name: Look for gaps in the archive
-      ansible.builtin.include_tasks: tasks/gaps_found.yml
-
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/backed_up.yml
+
+    # After the backup, which has waited until WAL of the new timeline was archived.
+    - name: Look for gaps in the archive
+      fraiseql.resilience.recovery_window_info:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        promotion: {timeline: "{{ cluster.timeline }}", repos: "{{ in_use }}"}
+        answer_within: 60
+        read_wal: false
+      delegate_to: "{{ cluster.primary }}"
+      register: failover_archive
 
     - name: Delete the mark that the new timeline has no backup
       fraiseql.resilience.owned_files:
@@ -309,12 +320,12 @@
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + cluster.hazards | map(attribute='detail') + gaps.named + left_out | map('regex_replace', '^', 'Archiving to ') }}
+             + warnings + left_out | map('regex_replace', '^', 'Archiving to ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
-          {% for warning in cluster.hazards | map(attribute='detail') | list + gaps.named %}WARNING: {{ warning }}. {% endfor %}
+          {% for warning in warnings %}WARNING: {{ warning }}. {% endfor %}
           {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
       when: not nested

@@ -2,7 +2,7 @@
 # Included on the observer as the last tasks of every operation. Collects and judges the clients' results, and signs and seals the
 # evidence.
 # Needs: outage_expected, failures_allowed, required_phases, not_tested. May have: cut, more_checks, outage_watched,
-# probe_name, gaps (of a failover), resilience_accept_loss.
+# probe_name, failover_archive, resilience_accept_loss.
 - name: judged | Read the cluster's recovery objectives
   ansible.builtin.include_role:
     name: fraiseql.resilience.cluster
@@ -62,7 +62,9 @@
     failures_allowed: "{{ failures_allowed }}"
     required: "{{ required_phases }}"
     accepted_loss: "{{ resilience_accept_loss | default(omit, true) }}"
-    checks: "{{ more_checks | default([]) + gaps.checks | default([]) + (unfenced if fence_unproven | default([]) | length > 0 else []) }}"
+    checks: >-
+      {{ more_checks | default([]) + failover_archive.promotion | default([])
+         + (unfenced if fence_unproven | default([]) | length > 0 else []) }}
   vars:
     ansible_become: false
     unfenced:

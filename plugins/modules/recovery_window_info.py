@@ -61,6 +61,19 @@ options:
       repo:
         description: Number of the only repository to use. The module does not read the others.
         type: int
+  promotion:
+    description: A promotion to check. The WAL must have no gap since the last backup before it.
+    type: dict
+    suboptions:
+      timeline:
+        description: Number of the timeline that the promotion began.
+        type: int
+        required: true
+      repos:
+        description: Numbers of the repositories to check.
+        type: list
+        elements: int
+        required: true
   require:
     description: Whether the task fails if the target is outside the recovery window. The error names the window.
     type: bool
@@ -196,6 +209,11 @@ target:
     end_lsn:
       description: For the type V(default), the end of the archived WAL.
       type: str
+promotion:
+  description: One check for each repository of O(promotion), with name, verdict and reason.
+  returned: when O(promotion) was given
+  type: list
+  elements: dict
 unusable:
   description: The repositories that cannot be read or hold another cluster. A recovery must leave them out.
   returned: when O(target) was given

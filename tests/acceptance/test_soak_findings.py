@@ -8,7 +8,6 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-import pytest
 from lab_hosts import Lab
 
 SECONDS = 300
@@ -32,20 +31,20 @@ def test_standbys_get_past_the_first_member_while_it_hangs(fresh_lab: Lab, tmp_p
     assert len({tuple(lab.sql(member, HOSTS)[0]) for member in lab.members}) == 1, "an order of hosts was not restored"
 
 
-@pytest.mark.parametrize("segments", [3, 40], ids=["the standby has them", "the standby has removed some"])
-def test_a_failover_archives_the_last_segments_of_the_old_primary_or_names_the_gap(
-    fresh_lab: Lab, tmp_path: Path, segments: int
-) -> None:
-    lab, old = fresh_lab, fresh_lab.primary
+def lose_primary_before_it_archives(lab: Lab, segments: int) -> None:
+    old = lab.primary
     lab.said(old, "pkill -STOP -f '^postgres: .*archiver'")
     for _one in range(segments):
         lab.sql(old, "SELECT pg_logical_emit_message(true, 'test', ''); SELECT pg_switch_wal()")
     subprocess.run(lab.podman(old, "kill"), check=True, capture_output=True)
+
+
+def test_a_failover_archives_the_last_segments_of_the_old_primary(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lose_primary_before_it_archives(lab, segments=3)
     moved = lab.play("failover", tmp_path, seconds=SECONDS)
-    assert (moved.rc == 0) == (segments == 3), moved.said
-    status = lab.play("status", tmp_path, confirm=None)
-    assert ("WAL segments are missing" in status.said) == (segments == 40), status.said
-    assert ("has a gap in its WAL" in moved.said) == (segments == 40), moved.said
+    assert moved.rc == 0, moved.said
+    assert "WAL segments are missing" not in lab.play("status", tmp_path, confirm=None).said
 
 
 def test_a_failover_does_not_pass_with_a_repository_that_has_no_backup(fresh_lab: Lab, tmp_path: Path) -> None:
@@ -56,3 +55,31 @@ def test_a_failover_does_not_pass_with_a_repository_that_has_no_backup(fresh_lab
     moved = lab.play("failover", tmp_path, seconds=SECONDS)
     assert moved.rc != 0, moved.said
     assert "(verdict unknown): repository 1" in moved.said, moved.said
+
+
+def test_a_failover_that_runs_again_after_its_backup_still_fails_on_the_gap(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lose_primary_before_it_archives(lab, segments=40)
+    for _run in range(2):
+        moved = lab.play("failover", tmp_path, seconds=SECONDS)
+        assert "(verdict failed): repository 1 has a gap" in moved.said, moved.said
+        # A run that is killed during its backup leaves this mark.
+        lab.said("pg-a2", "runuser -u postgres -- touch /var/lib/fraiseql-resilience/unprotected")
+    assert "WAL segments are missing" in lab.play("status", tmp_path, confirm=None).said
+
+
+def test_rejoin_names_a_member_that_cannot_reach_a_repository(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.said("pg-b1", "sed -i -E 's/^(repo1-host-port=).*/\\11/; s/^repo1-/# lost: &/' /etc/pgbackrest.conf")
+    rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert "WARNING: pg-b1 cannot reach a repository" in rejoined.said, rejoined.said
+    [report] = tmp_path.glob("*-rejoin-*/report.json")
+    assert "Archiving from pg-b1 to a repository" in report.read_text(encoding="utf-8")
+
+
+def test_a_backup_of_the_primary_with_a_used_sequence_is_verified(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql(lab.primary, "CREATE SEQUENCE used; SELECT nextval('used') FROM generate_series(1, 7)")
+    lab.said("repo-a", "cd / && runuser -u postgres -- pgbackrest --stanza=lab --type=full --no-backup-standby backup")
+    verified = lab.play("verify", tmp_path, confirm=None, seconds=SECONDS)
+    assert verified.rc == 0, verified.said

@@ -68,6 +68,13 @@ def argument_spec() -> dict[str, t.Any]:
                 "set": {"type": "str"},
             },
         },
+        "promotion": {
+            "type": "dict",
+            "options": {
+                "timeline": {"type": "int", "required": True},
+                "repos": {"type": "list", "elements": "int", "required": True},
+            },
+        },
         "require": {"type": "bool", "default": False},
         "answer_within": {"type": "float"},
         "segment": {"type": "str"},
@@ -100,14 +107,15 @@ def act(params: dict[str, t.Any], run: command.Runner) -> dict[str, t.Any]:
     client = pgbackrest.Client(run, params["stanza"], user=params["user"], timeout=params["timeout"])
     stanzas, silent = _asked(client, given["repo"] if given else None, params.get("answer_within"))
     if wanted is None:
-        return _reported(_read(client, stanzas, silent, params))
+        return _reported(_read(client, stanzas, silent, params), params.get("promotion"))
     reading, judged = _judged(client, stanzas, silent, params, wanted)
     if params["require"] and judged.inside is False:
         raise InputError(
             f"a recovery to this target is not possible: {'; '.join([judged.reason, *reading.unread.values()])}",
             next_step=_advice(wanted, reading, given["repo"]),
         )
-    return {**_reported(reading), "target": judged.as_dict(), "unusable": _unusable(reading, judged.repo)}
+    reported = _reported(reading, params.get("promotion"))
+    return {**reported, "target": judged.as_dict(), "unusable": _unusable(reading, judged.repo)}
 
 
 def _asked(
@@ -255,7 +263,7 @@ def _unusable(reading: Reading, used: int | None) -> list[dict[str, t.Any]]:
     ]
 
 
-def _reported(reading: Reading) -> dict[str, t.Any]:
+def _reported(reading: Reading, promotion: t.Mapping[str, t.Any] | None) -> dict[str, t.Any]:
     windows = {repo: window_rules.windows(held) for repo, held in reading.held.items()}
     checks = []
     for repo in sorted({*reading.held, *reading.unread}):
@@ -267,7 +275,7 @@ def _reported(reading: Reading) -> dict[str, t.Any]:
                 Check(name, Verdict.PASSED, ""),
                 *window_rules.judge_repository(reading.held[repo], windows[repo]),
             ]
-    return {
+    found = {
         "changed": False,
         "verdict": worst(checks).value,
         "checks": [check.as_dict() for check in checks],
@@ -275,6 +283,12 @@ def _reported(reading: Reading) -> dict[str, t.Any]:
         "gaps": [gap for held in reading.held.values() for gap in window_rules.gaps(held.chain)],
         "timelines": [described(held) for held in reading.held.values()],
     }
+    if promotion:
+        found["promotion"] = [
+            window_rules.judge_promotion(repo, reading.held.get(repo), promotion["timeline"]).as_dict()
+            for repo in promotion["repos"]
+        ]
+    return found
 
 
 def told(reason: str, stanza: str) -> str:

@@ -269,6 +269,35 @@ def judge_repository(holdings: Holdings, own: t.Sequence[Window]) -> list[Check]
     return [*checks, _foreign(chain)]
 
 
+def judge_promotion(repo: int, holdings: Holdings | None, timeline: int) -> Check:
+    """Check that a repository restores every time since its last backup before the promotion to ``timeline``.
+
+    A later backup does not change the answer, so a failover that runs again gets the same verdict.
+    """
+    name = f"repository_{repo}_has_no_gap"
+    line = holdings.chain.timelines.get(timeline) if holdings else None
+    if holdings is None or line is None or not line.spans:
+        reason = f"repository {repo} did not answer, or has no WAL of timeline {timeline}"
+        return Check(name, Verdict.UNKNOWN, f"{reason}. The playbook status reads it again")
+    own = [one for one in windows(holdings) if one.timeline == timeline]
+    # Timeline 1 has no promotion, and no backup before it.
+    before = [one for one in own if one.backups[0].timeline < max(timeline, 2)]
+    if not before:
+        reason = (
+            f"repository {repo} has no backup from before timeline {timeline} that leads to it."
+            " So it may not restore the times around the failover. The playbook status shows what it can restore"
+        )
+        return Check(name, Verdict.UNKNOWN, reason)
+    window = _newest_window(before)
+    if window.reach.reason:
+        reason = (
+            f"repository {repo} has a gap in its WAL at {window.reach.missing}, and cannot restore the times between"
+            " the gap and the next backup. The playbook rejoin copies what another repository has"
+        )
+        return Check(name, Verdict.FAILED, reason)
+    return Check(name, Verdict.PASSED, str(window))
+
+
 def _foreign(chain: Chain) -> Check:
     """Check for a foreign timeline: it has a history but no WAL, and WAL of another timeline arrived later."""
     name, unborn = f"repository {chain.repo}: no timeline is foreign", chain.unborn()

@@ -240,3 +240,26 @@ def test_fifty_thousand_segments_are_judged_fast() -> None:
     assert judged(many, "lsn", "0/70000000").inside
     assert failures(many)["WAL has no gap"]
     assert time.process_time() - begin < 2
+
+
+@pytest.mark.parametrize("later", [[], [backup("F3", 18, timeline=2)]], ids=["at once", "after a new backup"])
+@pytest.mark.parametrize(
+    ("backups", "missing", "verdict"),
+    [
+        ([3, 10], [], Verdict.PASSED),
+        ([3, 10], [5], Verdict.PASSED),
+        ([3, 10], [14], Verdict.FAILED),
+        ([3, 10], [16], Verdict.FAILED),
+        ([3, 10], [10], Verdict.FAILED),
+        ([], [], Verdict.UNKNOWN),
+        ([3, 10], [*range(15, 21)], Verdict.UNKNOWN),
+    ],
+)
+def test_a_promotion_needs_all_wal_since_the_backup_before_it(
+    backups: list[int], missing: list[int], verdict: Verdict, later: list[Backup]
+) -> None:
+    files = wal(1, 1, 14, without=missing) | wal(2, 15, 20, without=missing)
+    holdings = held(
+        files, *(backup(f"B{one}", one) for one in backups), *later, histories={2: "1\t0/F000100\tno target"}
+    )
+    assert window_rules.judge_promotion(1, holdings, 2).verdict is verdict
