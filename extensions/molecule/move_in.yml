@@ -41,3 +41,9 @@
 
 - name: Back up the databases
   ansible.builtin.import_playbook: fraiseql.resilience.backup
+
+# A restore cannot replay the creation of the tablespace.
+- name: Back up the databases into the object store
+  ansible.builtin.import_playbook: fraiseql.resilience.backup
+  vars:
+    resilience_backup_repo: 2
