@@ -175,7 +175,9 @@ class OnCall:
 
     def _output(self, command: str, log: Path) -> tuple[int, str]:
         environment = {**os.environ, "ANSIBLE_CALLBACK_RESULT_FORMAT": "json", "ANSIBLE_NOCOLOR": "1"}
-        environment.pop("PYTHONPATH", None)
+        # Molecule forces colours, which would hide each error and its advice.
+        for name in ("ANSIBLE_FORCE_COLOR", "PYTHONPATH"):
+            environment.pop(name, None)
         with log.open("w", encoding="utf-8") as file:
             print(f"$ {command}", file=file, flush=True)
             process = subprocess.Popen(
