@@ -98,10 +98,12 @@ def test_more_tables_and_sequences_than_the_lock_table_holds_are_read(cluster: r
     cluster.ask("postgres", "postgres", each.format("CREATE TABLE t%1$s (); CREATE SEQUENCE s%1$s"))
     with pytest.raises(AssertionError, match="out of shared memory"):
         cluster.ask("postgres", "postgres", "BEGIN;" + each.format("LOCK t%s IN ACCESS SHARE MODE"))
-    found = content(cluster)
+    reading, _objects = content_facts.of_copy(LocalServer.of(member(cluster), command.run), content_facts.Limits())
+    found = reading.end().as_dict()
     assert found["unseen"] == {}
     assert sum(name.startswith("public.t") for name in found["databases"]["postgres"]["relations"]) == 2500
     assert len(found["databases"]["postgres"]["sequences"]) == 2500
+    assert len(found["databases"]["postgres"]["unused"]) == 2500
 
 
 def test_a_table_with_a_row_of_more_than_1_gb_as_text_is_counted(cluster: real.Cluster) -> None:
