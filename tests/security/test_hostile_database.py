@@ -185,7 +185,7 @@ def test_restored_tables_are_loaded_with_their_owners_rights_at_most(trapped: Ho
     cluster.ask(
         hostile.OWNER,
         hostile.DATABASE,
-        "SET statement_timeout = 0; CREATE TABLE public.referred (n int PRIMARY KEY);"
+        "CREATE TABLE public.referred (n int PRIMARY KEY);"
         " CREATE INDEX ON public.referred ((n + trap.immutable('referred table')));"
         " INSERT INTO public.referred VALUES (1);",
     )

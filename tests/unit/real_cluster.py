@@ -192,7 +192,9 @@ class Cluster:
     def ask(self, role: str, database: str, script: str) -> str:
         """Run a script with psql as this role, and return the output. The database may have any name."""
         name = database.replace("\\", "\\\\").replace("'", "\\'")
-        connection = f"host={self.folder} port={self.port} user={role} dbname='{name}'"
+        # A short timeout of the database would also cancel the SET that lifts it.
+        unlimited = "-c statement_timeout=0 -c idle_in_transaction_session_timeout=0"
+        connection = f"host={self.folder} port={self.port} user={role} dbname='{name}' options='{unlimited}'"
         argv = [str(self.bin / "psql"), "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", connection, "-f", "-"]
         return self.as_owner(*argv, input=script).stdout.strip()
 
