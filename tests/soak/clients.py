@@ -40,7 +40,7 @@ NUISANCES = {
             " -c 'ALTER TABLE visit DROP n'"
         ),
     ),
-    "bulk_load": ("observer", f"seq 100000 | {SHOP} -c 'TRUNCATE import' -c 'COPY import (n) FROM STDIN'"),
+    "bulk_load": ("observer", f"seq 40000 | {SHOP} -c 'TRUNCATE import' -c 'COPY import (n) FROM STDIN'"),
     "report": (
         "near",
         (
@@ -63,7 +63,7 @@ class Tellers:
         self._ended = threading.Event()
 
     def __enter__(self) -> Tellers:
-        direct = dict.fromkeys(self._machines.lab.members, f"{BANK} target_session_attrs=primary")
+        direct = dict.fromkeys(self._machines.lab.members, BANK)
         for host, dsn in {**direct, "observer": f"{BANK} {GATEWAY}"}.items():
             threading.Thread(target=self._keep_running, args=(host, dsn), daemon=True).start()
         return self

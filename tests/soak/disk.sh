@@ -8,6 +8,8 @@ set -euo pipefail
 verb=$1 container=$2 image=$3
 root=$(podman mount "$container")
 folder=$root/var/lib
+# This machine keeps its power, so an fsync of the host need not reach this machine's disk.
+options=loop,discard,nobarrier
 # The mount of `own` stays, so that Podman does not unmount the disk when the host stops.
 [ "$verb" = own ] || trap 'podman unmount "$container" >/dev/null' EXIT
 # On another file system, these faults would hit this machine.
@@ -17,13 +19,13 @@ case $verb in
 own)
   mkdir -p "${image%/*}"
   mkfs.ext4 -q -m 0 -E nodiscard,assume_storage_prezeroed=1 -d "$folder" "$image" 8G
-  mount -o loop,discard "$image" "$folder"
+  mount -o "$options" "$image" "$folder"
   ;;
 lose_cache)
   xfs_io -x -c shutdown "$folder"
   umount --lazy "$folder"
   while [ -n "$(losetup --associated "$image")" ]; do sleep 0.1; done
-  mount -o loop,discard "$image" "$folder"
+  mount -o "$options" "$image" "$folder"
   ;;
 fill)
   touch "$folder/.full"

@@ -10,6 +10,7 @@ Targets are the roles before the first fault. Each step is possible in every sta
 from __future__ import annotations
 
 import functools
+import itertools
 import random
 import typing as t
 
@@ -31,6 +32,7 @@ ROUNDS = 3
 #: How a fault ends.
 ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal", "fill": "free"}
 PAUSES = (0, 0, 1, 3, 6, 10, 15, 25)
+STORM_FAULTS, STORM_SECONDS = 12, 75
 
 
 class Step(t.NamedTuple):
@@ -107,8 +109,8 @@ def trouble(dice: random.Random) -> list[list[Step]]:
     replaced = [Step(dice.choice(PAUSES), dice.choice(["off", "cut"]), ("primary",)), Step(0, "failover"), WAIT]
     return [
         [*replaced, *blackout(dice, "primary")],
-        [*fault(dice), *lost_primary(dice)],
-        blackout(dice, dice.choice(MEMBERS)),
+        [*storm(dice), *fault(dice), *lost_primary(dice)],
+        [*storm(dice), *blackout(dice, dice.choice(MEMBERS))],
     ]
 
 
@@ -121,6 +123,18 @@ def fault(dice: random.Random) -> list[Step]:
     targets = tuple(dice.sample(MEMBERS if verb == "crash" else HOSTS, 2 if verb == "part" else 1))
     verbs = [verb, ENDS[verb]] if verb in ENDS and dice.random() < 0.4 else [verb]
     return [Step(dice.choice(PAUSES), one, targets) for one in verbs]
+
+
+def storm(dice: random.Random) -> list[Step]:
+    """Short faults that overlap, while operations run and the operator follows the advice."""
+    timed = [(dice.randrange(STORM_SECONDS), one) for one in (operation(dice)[0], Step(0, "advice"))]
+    for _one in range(STORM_FAULTS):
+        second, begin = dice.randrange(STORM_SECONDS), fault(dice)[0]
+        timed.append((second, begin))
+        if begin.verb in ENDS:
+            timed.append((second + dice.choice(PAUSES[2:]), begin._replace(verb=ENDS[begin.verb])))
+    pairs = itertools.pairwise([(0, WAIT), *sorted(timed)])
+    return [step._replace(after=second - before) for (before, _earlier), (second, step) in pairs]
 
 
 def lost_primary(dice: random.Random) -> list[Step]:

@@ -9,7 +9,7 @@ import contextlib
 import functools
 import time
 import typing as t
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor, wait
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -38,6 +38,8 @@ ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM 
 ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
+#: After a fault, a run may wait for a host. The history then goes on beside it.
+PATIENCE_SECONDS = 100
 
 
 class Table(t.NamedTuple):
@@ -132,6 +134,7 @@ class Round:
         self._copied: list[str] = []
         self._found: list[Finding] = []
         self._postponed: list[str] = []
+        self._patience: float | None = None
         #: The faults that hit a running host, the operations and the mistakes.
         self.counted = 0
 
@@ -160,6 +163,8 @@ class Round:
                 self._do(step)
             self._wait()
             self._end_faults()
+            for run in self._begun_runs:
+                run.result()
             found = self._judged()
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
@@ -201,6 +206,7 @@ class Round:
     def _break(self, step: Step) -> None:
         if step.targets != ("store",):
             self._on_call.disturb()
+            self._patience = PATIENCE_SECONDS
         if step.verb == "cancel":
             self._on_call.cancel()
             return
@@ -245,8 +251,7 @@ class Round:
                 self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
 
     def _wait(self) -> None:
-        for run in self._begun_runs:
-            run.result()
+        wait(self._begun_runs, timeout=self._patience)
 
     def _restore_table(self, table: Table) -> str:
         moment = target(self._soak.readings[-1])

@@ -41,12 +41,20 @@ def transfer(connection: psycopg2.extensions.connection, name: str) -> None:
     say(id=name, acked=time.time(), timeline=timeline, server=server)
 
 
+def await_promotion(connection: psycopg2.extensions.connection) -> None:
+    with connection.cursor() as cursor:
+        while cursor.execute("SELECT pg_is_in_recovery()") or cursor.fetchone()[0]:
+            say()
+            time.sleep(RETRY_SECONDS)
+
+
 def main(name: str, dsn: str) -> None:
     numbers = itertools.count(1)
     while True:
         try:
             connection = psycopg2.connect(dsn, **LINK)
             connection.autocommit = True
+            await_promotion(connection)
             while True:
                 transfer(connection, f"{name}-{next(numbers)}")
                 time.sleep(INTERVAL_SECONDS)
