@@ -31,6 +31,10 @@ find /etc/fraiseql-resilience /etc/haproxy /etc/patroni /etc/pgbackrest* /etc/pg
 ls -d /var/lib/postgresql/*/main*
 true
 """
+LOGS = """
+{ systemctl --failed; journalctl --merge --lines=5000; tail -n 3000 /var/log/postgresql/*.log; } | tr -cd '\\11-\\176'
+true
+"""
 HERE = Path(__file__).parent
 
 
@@ -86,6 +90,11 @@ class Machines:
         with ThreadPoolExecutor() as pool:
             found = pool.map(lambda host: self.said(host, MANAGED, seconds=10, user="root"), self.hosts)
             return {host: set(lines.splitlines()) for host, lines in zip(self.hosts, found, strict=True) if lines}
+
+    def keep_logs(self, folder: Path) -> None:
+        """The lab is removed after a finding."""
+        for host in self.hosts:
+            (folder / f"{host}.txt").write_text(self.said(host, LOGS, user="root") or "", encoding="utf-8")
 
     # Faults
 

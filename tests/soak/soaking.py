@@ -168,6 +168,8 @@ class Round:
             found = self._judged()
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
+        if found:
+            self._machines.keep_logs(self._page.parent)
         return found
 
     def _has_effect(self, step: Step) -> bool:
