@@ -47,6 +47,10 @@
         silent_within: "{{ 0 if resilience_lost_primary | default('', true) or resilience_lost_region | default('', true) else 6 }}"
       register: cluster
 
+    - name: Check that no restore is the cause of the outage
+      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+      when: cluster.primary is none and cluster.members | selectattr('standing', '==', 'refused') | length > 1
+
     # Later checks of the cluster do not wait for these members.
     - name: Store in a variable which members cannot follow a new primary
       ansible.builtin.set_fact:

@@ -218,6 +218,20 @@
         running: >-
           {{ restore.members | map('extract', hostvars) | rejectattr('stopped.verdict', 'defined') | map(attribute='inventory_hostname') }}
 
+    # For tasks/unfinished_restore.yml. That mark is removed before any member serves clients, so a stale target is never advised.
+    - name: Write the restore's target into the fence mark of the restored member
+      fraiseql.resilience.owned_files:
+        files:
+          - dest: /var/lib/fraiseql-resilience/fenced
+            content: "{{ (asked | combine({'resilience_restore_member': item})) | to_json if item == restore.member else 'restore' }}"
+      vars:
+        names: "{{ query('ansible.builtin.varnames', '^resilience_(restore_|lost_region$)') }}"
+        asked: "{{ dict(names | zip(query('ansible.builtin.vars', *names))) }}"
+      delegate_to: "{{ item }}"
+      loop: "{{ restore.members }}"
+      # A full disk must not stop the restore.
+      failed_when: false
+
     - name: Fence a lost region
       ansible.builtin.include_tasks: tasks/region_given_up.yml
 

@@ -65,7 +65,7 @@
       ansible.builtin.set_fact:
         configure_refused: >-
           {{ inventory_hostname }}: {{ (ansible_failed_result.results | default([]) | select('failed') | first
-             | default(ansible_failed_result)).msg | default(ansible_failed_task.name) }}
+             | default(ansible_failed_result)).msg | default(ansible_failed_task.name) | default('another host has failed') }}
 
     - name: configure_host | Restore the host's old configuration
       fraiseql.resilience.configuration:

@@ -24,7 +24,7 @@
   rescue:
     - name: configure_planned | Record why nothing is changed
       ansible.builtin.set_fact:
-        configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) }}"
+        configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) | default('another host has failed') }}"
 
 - name: configure_planned | Store in a variable how long the checks take on this site
   ansible.builtin.set_fact:

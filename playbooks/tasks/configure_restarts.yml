@@ -28,7 +28,7 @@
   rescue:
     - name: configure_restarts | Record why nothing is changed
       ansible.builtin.set_fact:
-        configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) }}"
+        configure_refused: "{{ inventory_hostname }}: {{ ansible_failed_result.msg | default(ansible_failed_task.name) | default('another host has failed') }}"
 
 - name: configure_restarts | Change the primary first if a setting decreases
   ansible.builtin.add_host:

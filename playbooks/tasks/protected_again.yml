@@ -6,10 +6,10 @@
     without: "{{ gone | default([]) }}"
     # Archiving fails while a repository is lost, and the primary keeps the WAL for it. pg_receivewal runs on the repository's host. If
     # the only synchronous standby is lost, Patroni lets the primary continue alone. A setting of ALTER SYSTEM must not stop a recovery
-    # before its backup.
+    # before its backup. Nor must a long report on a standby: that standby has the WAL, and a promotion ends the report.
     tolerated: &tolerated >-
       {{ (['archiver_failing', 'receiver_away'] if repository_lost | default(false) else [])
-         + (['patroni_unconfirmed'] if gone | default([]) else []) + ['commits_unprotected', 'commits_unconfirmed'] }}
+         + (['patroni_unconfirmed'] if gone | default([]) else []) + ['commits_unprotected', 'commits_unconfirmed', 'replay_blocked'] }}
     healthy_within: "{{ resilience_redundancy_timeout_seconds | default(120) }}"
   register: cluster
 

@@ -115,17 +115,11 @@ class ActionModule(ActionBase):
         return observed(told["seen"], inventory.kinds, powers.of(gone, given["deadline"]))
 
 
-def _is_likely(ranked: list[detection_rules.Match]) -> bool:
-    return bool(ranked) and ranked[0].score > detection_rules.THRESHOLD
-
-
 def _next_command(
     cluster: str, ranked: list[detection_rules.Match], seen: Observation, variables: dict[str, t.Any]
 ) -> str | None:
-    """The command that runs the most likely runbook, if that is likely enough. Else an empty observer needs site."""
-    if not _is_likely(ranked):
-        needed = advice.playbook_command("site", {}, {**variables, "resilience_cluster": cluster})
-        return needed if seen.needs_site else None
+    if (playbook := detection_rules.next_playbook(ranked, seen)) != "runbook":
+        return playbook and advice.playbook_command(playbook, {}, {**variables, "resilience_cluster": cluster})
     given = {"resilience_runbook": ranked[0].book.id, "resilience_runbook_state": "run"}
     # Use no quotation marks, because a display may escape them.
     hosts = ",".join(f"{name}={host}" for name, host in detection_rules.parameters(ranked[0], seen).items())
@@ -188,7 +182,7 @@ def answer(
         "unexplained": list(ranked[0].unexplained) if ranked else [str(fact) for fact in seen.wrong],
         "unseen": list(seen.unseen),
         "blind": seen.blind,
-        "needs_site": seen.needs_site and not _is_likely(ranked),
+        "next_playbook": detection_rules.next_playbook(ranked, seen),
         "left_to_people": detection_rules.left_to_people(books, seen),
         **level.as_dict(),
         **refused,

@@ -141,8 +141,7 @@ seconds:
   sample: 3.1
 next_command:
   description: >-
-    The complete command that runs the most likely runbook, or the playbook site if RV(needs_site) is true. Null if no
-    runbook has a score above 0.5.
+    The complete command that runs RV(next_playbook).
   returned: success
   type: str
 verdict:
@@ -169,10 +168,12 @@ blind:
   description: Whether no health agent, no member and no Prometheus answered.
   returned: success
   type: bool
-needs_site:
-  description: Whether the observer is not set up, for example because its host is new.
+next_playbook:
+  description: >-
+    V(runbook) if the first runbook has a score above 0.5, supports the engine, and has the primary's name if it needs
+    it. Otherwise V(site), V(failover), V(rejoin) or null.
   returned: success
-  type: bool
+  type: str
 left_to_people:
   description: Runbooks for faults that no check can detect. A person must notice them.
   returned: success

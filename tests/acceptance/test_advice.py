@@ -326,7 +326,6 @@ CASES = (
     Case(promotion_hangs, asks=(play(FAILOVER, DETECT),), rest=(play(FAILOVER), play(REJOIN))),
     Case(
         stopped("primary", "near"), name="region_lost", at_home=True, asks=(
-            play(FAILOVER),
             play(FAILOVER, lost_region="$region"),
             # The cluster seems to have no second repository.
             play(FAILOVER, **LOST, **NO_AGENT, pgbackrest_s3_endpoint="", around=ssh_refused("primary", "near")),

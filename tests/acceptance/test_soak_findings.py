@@ -6,11 +6,16 @@
 from __future__ import annotations
 
 import subprocess
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lab_hosts import Lab
+import pytest
+from lab_hosts import Lab, eventually
+from machines import Machines
+from on_call import OnCall
 
 SECONDS = 300
+UNIT, DATA = "postgresql@17-main", "/var/lib/postgresql/17/main"
 STREAMING = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 HOSTS = "SELECT split_part(current_setting('primary_conninfo'), ' ', 1)"
 
@@ -83,3 +88,57 @@ def test_a_backup_of_the_primary_with_a_used_sequence_is_verified(fresh_lab: Lab
     lab.said("repo-a", "cd / && runuser -u postgres -- pgbackrest --stanza=lab --type=full --no-backup-standby backup")
     verified = lab.play("verify", tmp_path, confirm=None, seconds=SECONDS)
     assert verified.rc == 0, verified.said
+
+
+def follow_the_advice(lab: Lab, folder: Path) -> None:
+    on_call = OnCall(Machines(lab), folder, print)
+    on_call.faults_ended = True
+    assert on_call.recover() == []
+
+
+def put_back_old_data(lab: Lab) -> None:
+    """Leave pg-a1 stopped, with data from before the table ``later``."""
+    stop = f"systemctl stop {UNIT}"
+    lab.said("pg-a1", f"{stop} && cp -a {DATA} {DATA}.old && systemctl start {UNIT}")
+    assert eventually(lambda: len(lab.sql("pg-a1", STREAMING)) == 3, seconds=SECONDS)
+    lab.sql("pg-a1", "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    lab.said("pg-a1", f"{stop} && rm -r {DATA} && mv {DATA}.old {DATA}")
+
+
+def test_a_primary_on_an_old_copy_of_its_disk_loses_no_row(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    put_back_old_data(lab)
+    assert lab.on("pg-a1").run(f"systemctl start {UNIT}").rc != 0
+    with lab.frozen("pg-a2"), lab.frozen("pg-b1"):
+        assert lab.on("pg-a1").run(f"systemctl start {UNIT}").rc != 0, "the repositories have more WAL, too"
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+def test_rejoin_keeps_the_standbys_of_a_primary_that_runs_on_an_old_copy(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    put_back_old_data(lab)
+    lab.said("pg-a1", f"echo test >/run/resilience-accept-loss && systemctl start {UNIT}")
+    assert lab.play("rejoin", tmp_path, seconds=3 * SECONDS).rc != 0
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.standbys] == ["500"] * 2
+
+
+@pytest.mark.parametrize("members", ["pg-a2 pg-b1", "pg-a1 pg-a2 pg-b1"])
+def test_the_advice_brings_several_crashed_members_back(fresh_lab: Lab, tmp_path: Path, members: str) -> None:
+    for member in members.split():
+        Machines(fresh_lab).crash(member)
+    follow_the_advice(fresh_lab, tmp_path)
+
+
+def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    target = lab.value("pg-a1", "SELECT pg_create_restore_point('before')")
+    lab.sql("pg-a1", "CREATE TABLE later ()")
+    on_call = OnCall(Machines(lab), tmp_path, print)
+    with ThreadPoolExecutor() as pool:
+        pool.submit(on_call.run, on_call.command("restore", restore_type="lsn", restore_target=target))
+        marked = f"until grep -qs {target} /var/lib/fraiseql-resilience/fenced; do sleep 0.1; done"
+        lab.said("pg-a1", f"timeout {SECONDS} sh -c '{marked}'")
+        on_call.cancel()
+    follow_the_advice(lab, tmp_path)
+    assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"

@@ -29,6 +29,9 @@ TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
 ACCEPT = "resilience_accept_loss"
 #: The size of a loss, as the plan of a failover states it.
 LOSS = re.compile(r"newest transaction, (\d+) s ago")
+#: `rejoin` asks the owner of the data, and prints no command. The judge excuses none of these commits: it was right
+#: to give them up only if a restore had done so before.
+OWN_HISTORY = re.compile(r"with \d+ committed transactions.* ask the owner of the data")
 #: Steps by hand that ask for the repair of a host or a link. They are done once the faults have ended.
 REPAIRS = ("mend", "mended", "called", "new_host", "hosts", "hosts_elsewhere")
 #: How the playbooks begin whose changes a host undoes unless they are confirmed in time.
@@ -97,6 +100,8 @@ class OnCall:
                 self._note("the operator does not accept a loss of unknown size")
                 return Result(code == 0, error, "")
             self._kept_until = begun - int(age[1]) - 1
+        elif code and not advised and self.faults_ended and OWN_HISTORY.search(output):
+            advised, self._kept_until = self.command("rejoin", accept_loss="the owner agrees"), None
         return Result(code == 0, error, advised)
 
     def cancel(self) -> None:

@@ -1,9 +1,16 @@
 ---
 # Included on a missing member if Patroni manages the cluster. Patroni makes the member a standby again by itself: it rewinds it, or
-# restores it from the repository. Needs: descriptor, new_host.
+# restores it from the repository. Needs: descriptor, new_host, observer.
 - name: engine_patroni | rejoined | End the rejoin here in check mode
   ansible.builtin.meta: end_play
   when: ansible_check_mode
+
+# Patroni waits without a limit for the shutdown of a former leader, and takes no request meanwhile.
+- name: engine_patroni | rejoined | End a shutdown that hangs
+  fraiseql.resilience.fencing:
+    member: "{{ inventory_hostname }}"
+    method: host
+  when: hostvars[observer].cluster.members | selectattr('name', '==', inventory_hostname) | selectattr('reason', 'search', 'shutting down') | length > 0
 
 - name: engine_patroni | rejoined | Allow Patroni to start on the member
   fraiseql.resilience.fencing:

@@ -28,6 +28,7 @@ REPAIRED_BY = {
     "replay_paused": "runbooks.replay_paused.respond",
     # The hazard says what to do on the standby.
     "replay_behind": "status",
+    "replay_blocked": "status",
     "archiver_failing": "runbooks.archiving_fails.respond",
     "archive_command_foreign": "runbooks.archiving_fails.respond",
     "setting_below_primary": "site",
@@ -285,9 +286,9 @@ def _of_standby(standby: Member, primary: Member) -> t.Iterator[Hazard]:
     if standby.replay_paused:
         yield Hazard("replay_paused", Verdict.FAILED, f"replay is paused on {standby.name}", standby.name)
     elif behind := replay_behind(standby._asdict()):
-        yield Hazard(
-            "replay_behind", Verdict.FAILED, f"{standby.name} cannot take over at once: {behind}", standby.name
-        )
+        little = (unreplayed_bytes(standby._asdict()) or 0) <= UNREPLAYED_BYTES
+        code = "replay_blocked" if standby.replay_waits_for == "reader" and little else "replay_behind"
+        yield Hazard(code, Verdict.FAILED, f"{standby.name} cannot take over at once: {behind}", standby.name)
     for name, value in sorted(standby.settings.items()):
         if int(value) < int(primary.settings.get(name, value)):
             yield Hazard(

@@ -150,16 +150,35 @@ def match(book: Runbook, seen: Observation) -> Match:
 
 
 def parameters(found: Match, seen: Observation) -> dict[str, str]:
-    """Return the hosts that the runbook's steps ask for. A parameter with several possible hosts is left out."""
+    """Return the hosts that the runbook's steps ask for. Of several hosts, the first; but no primary is guessed."""
     given = {}
-    for name in sorted(set().union(*map(filling.reads, found.book.steps)).intersection(_KIND_OF)):
+    for name in sorted(_asked(found.book)):
         hosts = [host for host in seen.at(_KIND_OF[name]) if name == "PRIMARY" or host in found.hosts]
         if len(hosts) > 1:
             # A fault of a standby also shows on the primary.
             hosts = [host for host in hosts if PRIMARY not in seen.kinds[host]]
-        if len(hosts) == 1:
-            given[name] = hosts[0]
+        if hosts:
+            given[name] = min(hosts)
     return given
+
+
+def _asked(book: Runbook) -> set[str]:
+    return set().union(*map(filling.reads, book.steps)).intersection(_KIND_OF)
+
+
+def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
+    """Return ``runbook`` if the first match is likely and can run. Otherwise, the playbook that helps, if one does."""
+    if found and found[0].score > THRESHOLD:
+        book = found[0].book
+        if seen.engine in (None, *book.engines) and not (seen.suspects and "PRIMARY" in _asked(book)):
+            return "runbook"
+    if seen.needs_site:
+        return "site"
+    hazards = {fact.name for fact in seen.facts if fact.source == "hazard"}
+    # With several suspects, failover promotes no member. It reads their hosts, and says how to go on.
+    if "no_primary" in hazards and seen.suspects and not seen.blind:
+        return "failover"
+    return "rejoin" if "standby_not_streaming" in hazards else None
 
 
 # One sign -------------------------------------------------------------------------------------------------------------

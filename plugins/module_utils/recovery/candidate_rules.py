@@ -21,6 +21,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 
 #: A member as the module cluster_info returns it.
 Seen = t.Mapping[str, t.Any]
+#: Starts the member of a host. Its start guard keeps a replaced primary down.
+START = 'systemctl start $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)'
 
 
 @dataclass(frozen=True)
@@ -439,20 +441,20 @@ def _lost(members: list[Seen], lost: str | None) -> Seen:
         return gone[0]
     regions = {member["region"] for member in gone}
     whole = len(regions) == 1 and all(member in gone for member in members if member["region"] in regions)
-    step, variables = "name the lost primary with -e resilience_lost_primary=<member>", None
+    step = "name the lost primary with -e resilience_lost_primary=<member>"
+    advice: dict[str, t.Any] = {"next_step": step}
     # A region whose hosts answer is not lost. Its members may have commits that no other region has.
     if stopped := _stopped(gone):
-        step, variables = f"{_start(stopped)}. If none of them can start, {step}", {}
+        advice = _start(stopped, otherwise=f"If none of them can start, {step}")
     # If every member is gone, no other region can take over.
     elif whole and len(gone) < len(members):
         step += f"; if all of region {min(regions)} is lost, add -e resilience_lost_region={min(regions)}"
-        variables = {"resilience_lost_region": min(regions)}
+        advice = {"next_step": step, "next_variables": {"resilience_lost_region": min(regions)}}
     raise RefusedError(
         "it is unclear which member is the lost primary",
         given=_standings(members),
         possible=_names(gone) or "none: every member answers, as a standby",
-        next_step=step,
-        next_variables=variables,
+        **advice,
     )
 
 
@@ -515,11 +517,8 @@ def _remedy(old: Seen, others: list[Seen]) -> dict[str, t.Any]:
     # Their data may have commits that neither a repository nor pg_receivewal has.
     stopped = _stopped([old, *others])
     if stopped and not paused:
-        return {
-            "next_step": f"{_start(stopped)}. If no other member can start, run the playbook restore. It may lose"
-            " commits that were not archived",
-            "next_variables": {},
-        }
+        restore = "If no other member can start, run the playbook restore. It may lose commits that were not archived"
+        return _start(stopped, otherwise=restore)
     if not paused:
         return {"next_playbook": "status" if any(one.get("replays_own_wal") for one in others) else "restore"}
     return _resumed(max(paused, key=lambda one: lsn_number(one["written_lsn"])))
@@ -535,11 +534,14 @@ def _stopped(members: t.Iterable[Seen]) -> list[Seen]:
     return [one for one in members if one["standing"] in ("refused", "starting") and one["ssh_answers"]]
 
 
-def _start(stopped: list[Seen]) -> str:
-    return (
-        f"start PostgreSQL on {_names(stopped)}, then run this command again. Never unmask a unit for this: a member"
-        " with a masked unit was fenced, and may lack all newer commits"
-    )
+def _start(stopped: list[Seen], *, otherwise: str) -> dict[str, t.Any]:
+    return {
+        "next_step": f"start PostgreSQL on {_names(stopped)}, then run the playbook status. Never unmask a unit for"
+        f" this: a member with a masked unit was fenced, and may lack all newer commits. {otherwise}",
+        "next_shell": START,
+        "next_host": ",".join(one["name"] for one in stopped),
+        "next_playbook": "status",
+    }
 
 
 def _why_not_best(one: Seen, best: Seen, serving: Serving) -> str:

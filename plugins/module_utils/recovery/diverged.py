@@ -165,11 +165,11 @@ def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner)
 
 def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
     """Only WAL that reaches back to the fork proves that there is no such transaction."""
-    first = min(_start_of(path.name, segment_bytes) for path in own)
+    first = min(start_of(path.name, segment_bytes) for path in own)
     return written.changing() or (0 if first <= lsn_number(fork_lsn) else None)
 
 
-def _start_of(name: str, segment_bytes: int) -> int:
+def start_of(name: str, segment_bytes: int) -> int:
     return (int(name[8:16], 16) << 32) + int(name[16:24], 16) * segment_bytes
 
 
@@ -184,7 +184,7 @@ def begun(segment: Path, segment_bytes: int) -> bool:
     if len(page) < PAGE_ADDRESS_OFFSET + 8:
         return False
     (address,) = struct.unpack_from("=Q", page, PAGE_ADDRESS_OFFSET)
-    return bool(address == _start_of(segment.name, segment_bytes))
+    return bool(address == start_of(segment.name, segment_bytes))
 
 
 @contextlib.contextmanager
@@ -233,7 +233,7 @@ def stretches(fork: int, names: t.Iterable[str], segment_bytes: int) -> list[tup
     starts: dict[int, list[int]] = {}
     for name in names:
         if not name.endswith(".partial"):
-            starts.setdefault(int(name[:8], 16), []).append(_start_of(name, segment_bytes))
+            starts.setdefault(int(name[:8], 16), []).append(start_of(name, segment_bytes))
     found = []
     end = 1 << 64
     for timeline in sorted(starts, reverse=True):

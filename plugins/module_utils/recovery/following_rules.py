@@ -15,6 +15,8 @@ OF_DATA = re.compile(
     r"|could not locate (?:a valid|required) checkpoint|incorrect prev-link|WAL contains references to invalid pages"
     r"|invalid page in block|incorrect checksum in control file"
 )
+#: On the primary's own timeline, the standby has WAL that the primary has not written, or has written differently.
+OTHER_WAL = re.compile(r"ahead of the WAL flush position|incorrect prev-link")
 #: The host, its settings or its login are the cause, and waiting does not help. A restored member would fail, too.
 OF_HOST = re.compile(
     r"insufficient parameter settings|is a lower setting than on the primary"
@@ -50,6 +52,14 @@ def obstacle(log: str) -> Obstacle:
         if not (_last(since, PASSING) or (_last(lines, PASSING) and "prev-link" in of_data[-1])):
             return Obstacle(of_data[-1], lasts=True, of_data=True)
     return Obstacle(_last(lines, FATAL) or "PostgreSQL's log gives no reason")
+
+
+def on_one_timeline(found: Obstacle) -> Obstacle:
+    """For a standby on its primary's timeline. No fork tells which commits a restore would remove."""
+    if not (found.of_data and OTHER_WAL.search(found.reason)):
+        return found
+    cause = "The primary may run on an old copy of its disk. Keep this member's data: they may have acknowledged rows"
+    return Obstacle(f"{found.reason}. {cause}", lasts=True)
 
 
 def _last(lines: t.Sequence[str], pattern: re.Pattern[str]) -> str:

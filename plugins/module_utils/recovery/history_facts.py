@@ -16,7 +16,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts, diverged
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
     REPOSITORY,
@@ -86,18 +87,22 @@ def client_of(member: t.Mapping[str, t.Any], run: Runner) -> Client:
     return Client(run, member["stanza"], user=member["os_user"], options=(IO_TIMEOUT,), timeout=REPOSITORY_SECONDS)
 
 
-def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
-    client = client_of(member, run)
-    found = each_repository(lambda repo: _archived(client, client.info(repo), repo, system_id))
-    return [Witness(f"repository {repo}", REPOSITORY, timeline) for repo, timeline in found.items()]
+def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner, segment_bytes: int = 0) -> list[Witness]:
+    """:param segment_bytes: without it, ``lsn`` is up to 4 GB too low."""
+    client, found = client_of(member, run), []
+    for repo, answer in each_repository(lambda repo: _archived(client, client.info(repo), repo, system_id)).items():
+        timeline, last = answer or (None, "")
+        lsn = diverged.start_of(last, segment_bytes) + segment_bytes if last and int(last[:8], 16) == timeline else 0
+        found.append(Witness(f"repository {repo}", REPOSITORY, timeline, lsn=lsn))
+    return found
 
 
-def witnesses(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
+def witnesses(member: t.Mapping[str, t.Any], control: controldata_facts.ControlData, run: Runner) -> list[Witness]:
     """The other members, then the repositories."""
     others = [peer["name"] for peer in member["peers"] if peer["name"] != member["name"]]
     with ThreadPoolExecutor(len(others) + 1) as pool:
-        archives = pool.submit(repositories, member, system_id, run)
-        peers = pool.map(lambda name: _peer(Primary.of(member, name, run=run), system_id), others)
+        archives = pool.submit(repositories, member, control.system_id, run, control.wal_segment_bytes)
+        peers = pool.map(lambda name: _peer(Primary.of(member, name, run=run), control.system_id), others)
         return [*peers, *archives.result()]
 
 
@@ -106,14 +111,17 @@ def _peer(peer: Primary, system_id: str) -> Witness:
         source = peer.identify()
     except ResilienceError:
         return Witness(peer.name, MEMBER, None)
-    return Witness(peer.name, MEMBER, source.timeline if source.system_id == system_id else 0)
+    timeline = source.timeline if source.system_id == system_id else 0
+    return Witness(peer.name, MEMBER, timeline, lsn=lsn_number(source.flushed_lsn))
 
 
-def _archived(client: Client, stanza: Stanza, repo: int, system_id: str) -> int | None:
+def _archived(client: Client, stanza: Stanza, repo: int, system_id: str) -> tuple[int, str] | None:
+    """The newest timeline, and the name of the last complete segment."""
     if stanza.repository(repo).code == OTHER:
         return None
     database, archive = stanza.present(repo), stanza.archive(repo)
     if database is None or archive is None or str(database.system_id) != system_id:
-        return 0
+        return 0, ""
     names = client.files(repo, f"archive/{stanza.name}/{archive.name}", recurse=False)
-    return max((int(found[1], 16) for found in map(OF_TIMELINE.fullmatch, names) if found), default=0)
+    timelines = [int(found[1], 16) for found in map(OF_TIMELINE.fullmatch, names) if found]
+    return max(timelines, default=0), archive.last or ""

@@ -20,12 +20,14 @@ class Witness(t.NamedTuple):
 
     ``timeline``: None if it gives no answer, 0 if it knows no timeline.
     ``commits``: transactions on that timeline that changed data; None if they cannot be counted.
+    ``lsn``: it has WAL of that timeline up to this position, at least.
     """
 
     name: str
     kind: str
     timeline: int | None
     commits: int | None = None
+    lsn: int = 0
 
     def __str__(self) -> str:
         counted = f", with {self.commits} committed transactions" if self.commits else ""
@@ -34,6 +36,11 @@ class Witness(t.NamedTuple):
 
 def newer(timeline: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
     return [one for one in witnesses if (one.timeline or 0) > timeline]
+
+
+def further(timeline: int, end: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
+    """A primary sends only WAL that it has flushed. So these witnesses prove that its disk has gone back in time."""
+    return [one for one in witnesses if one.timeline == timeline and one.lsn > end]
 
 
 def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:

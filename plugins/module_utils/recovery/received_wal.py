@@ -42,6 +42,8 @@ MOST_SEGMENT_BYTES = 2**30
 SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?")
 #: The position of a record in pg_waldump's output.
 RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
+#: Before PostgreSQL 16, pg_waldump names the first page without WAL only in this way.
+BAD_PAGE = re.compile(r"in log segment ([0-9A-F]{24}), offset (\d+)")
 COMMIT = re.compile(r"desc: (?:COMMIT|PREPARE)")
 #: Where the value of the option ``packed`` comes from, for error messages.
 PACKED = "the return value 'packed' of the module received_wal with state=taken"
@@ -227,6 +229,8 @@ def ends(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> tuple[int |
         done = _dump(held, bin_dir, one.begin, run)
         last, end = last_record(done.stdout, done.stderr)
         if last is not None:
+            if end is None and (page := BAD_PAGE.search(done.stderr)):
+                end = diverged.start_of(page[1], one.size) + int(page[2])
             return last, end or held[-1].begin + held[-1].size
     return None, None
 

@@ -36,6 +36,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.follo
     OF_HOST,
     Obstacle,
     obstacle,
+    on_one_timeline,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import (
     NO_DATA,
@@ -180,6 +181,7 @@ def act(
         problem = problem or _follow(member, primary, timeouts["follow"])
         if problem is None:
             return {**done, "method": method.value}
+        problem = on_one_timeline(problem) if decision.same_timeline else problem
         if not problem.of_data:
             raise _not_following(member, problem, done)
         done["tried"] = [f"{method.value}: {problem.reason}"]

@@ -69,6 +69,7 @@ class Source(t.NamedTuple):
     system_id: str
     timeline: int
     history: t.Sequence[TimelineSwitch] = ()
+    flushed_lsn: str = "0/0"
 
 
 class Ancestor(t.NamedTuple):
@@ -85,6 +86,8 @@ class Decision:
     method: Method
     reason: str
     fork_lsn: str | None = None
+    #: The member was a standby on the primary's timeline.
+    same_timeline: bool = False
 
     def as_dict(self) -> dict[str, t.Any]:
         return {"method": self.method.value, "reason": self.reason, "fork_lsn": self.fork_lsn}
@@ -117,12 +120,13 @@ def decide(remains: Remains, source: Source) -> Decision:
         return Decision(Method.RESTORE, reason, ancestor.lsn)
     if diverged(remains, ancestor):
         return Decision(Method.REWIND, _apart(remains, source, ancestor), ancestor.lsn)
+    same = remains.timeline == source.timeline
     if remains.in_recovery:
-        return Decision(Method.WAIT, f"{source.name} has all its WAL, and it catches up by itself")
+        return Decision(Method.WAIT, f"{source.name} has all its WAL, and it catches up by itself", same_timeline=same)
     if remains.ended_as_primary and not remains.shut_down:
         # Only crash recovery shows how much WAL reached the disk. pg_rewind runs it first.
         return Decision(Method.REWIND, "it crashed, so it may have WAL that no other member has", ancestor.lsn)
-    return Decision(Method.START, f"{source.name} has all its WAL")
+    return Decision(Method.START, f"{source.name} has all its WAL", same_timeline=same)
 
 
 def own_history(remains: Remains, source: Source) -> Ancestor | None:

@@ -106,14 +106,13 @@ class Primary:
         :raises UnknownError: the primary does not answer.
         """
         try:
-            system_id, timeline = self.ask("IDENTIFY_SYSTEM", replication="true", target_session_attrs=role).split("|")[
-                :2
-            ]
+            identity = self.ask("IDENTIFY_SYSTEM", replication="true", target_session_attrs=role)
+            system_id, timeline, flushed = identity.split("|")[:3]
             history = ""
             if timeline != "1":
                 answer = self.ask(f"TIMELINE_HISTORY {timeline}", replication="true")
                 history = answer.removeprefix(f"{history_file_name(int(timeline))}|")
-            return Source(self.name, system_id, int(timeline), parse_history(history))
+            return Source(self.name, system_id, int(timeline), parse_history(history), flushed)
         except (CommandError, ValueError) as error:
             raise UnknownError(
                 f"the primary {self.name} does not report its timeline: {getattr(error, 'stderr_tail', '') or error}",

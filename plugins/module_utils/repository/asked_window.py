@@ -275,19 +275,19 @@ def _reported(reading: Reading, promotion: t.Mapping[str, t.Any] | None) -> dict
                 Check(name, Verdict.PASSED, ""),
                 *window_rules.judge_repository(reading.held[repo], windows[repo]),
             ]
+    promoted = [
+        window_rules.judge_promotion(repo, reading.held.get(repo), promotion["timeline"]) for repo in promotion["repos"]
+    ] if promotion else []  # fmt: skip
     found = {
         "changed": False,
-        "verdict": worst(checks).value,
+        "verdict": worst(checks + promoted).value,
         "checks": [check.as_dict() for check in checks],
         "windows": [stretch.as_dict() for own in windows.values() for stretch in own],
         "gaps": [gap for held in reading.held.values() for gap in window_rules.gaps(held.chain)],
         "timelines": [described(held) for held in reading.held.values()],
     }
     if promotion:
-        found["promotion"] = [
-            window_rules.judge_promotion(repo, reading.held.get(repo), promotion["timeline"]).as_dict()
-            for repo in promotion["repos"]
-        ]
+        found["promotion"] = [check.as_dict() for check in promoted]
     return found
 
 

@@ -10,6 +10,11 @@ from collections.abc import Iterator, Mapping, Sequence
 
 #: Number of runbooks to show, and of lines of each kind.
 SHOWN, LINES = 3, 4
+WITHOUT_RUNBOOK = {
+    "site": "This observer is not set up, so it cannot tell which runbook applies. Run the playbook site first:",
+    "failover": "Several members are down, and each may have been primary. The playbook failover says how to go on:",
+    "rejoin": "No runbook fits, but a standby does not stream. The playbook rejoin repairs that, or says why not:",
+}
 
 
 def screen(found: Mapping[str, t.Any]) -> list[str]:
@@ -43,14 +48,23 @@ def _severity(found: Mapping[str, t.Any]) -> Iterator[str]:
 
 
 def _runbooks(found: Mapping[str, t.Any]) -> Iterator[str]:
-    if found["needs_site"]:
-        yield "This observer is not set up, so it cannot tell which runbook applies. Run the playbook site first:"
+    playbook = found["next_playbook"]
+    if found["ranked"] and playbook != "site":
+        yield from _ranking(found)
+    if playbook == "runbook":
+        first = found["ranked"][0]["runbook"]
+        yield f"Read docs/runbooks/{first}.md. Run it; it asks before each decision that is yours:"
+    elif playbook:
+        yield WITHOUT_RUNBOOK[playbook]
+    elif found["ranked"]:
+        yield "No runbook fits well enough to run it. Compare the signs, or escalate: docs/escalation.md"
+    elif found["wrong"]:
+        yield "No runbook has these signs. All runbooks: docs/runbooks/README.md"
+    if playbook:
         yield f"  {found['next_command']}"
-        return
-    if not found["ranked"]:
-        if found["wrong"]:
-            yield "No runbook has these signs. All runbooks: docs/runbooks/README.md"
-        return
+
+
+def _ranking(found: Mapping[str, t.Any]) -> Iterator[str]:
     after = f"after {found['seconds']:g} s"
     yield f"Recognised {after}:" if found["recognised"] else f"Not recognised {after}; the likely ones:"
     for one in found["ranked"][:SHOWN]:
@@ -58,13 +72,7 @@ def _runbooks(found: Mapping[str, t.Any]) -> Iterator[str]:
         yield from _marked("for", [*one["signs_for"], *(f"alert {name}" for name in one["alerts"])])
         yield from _marked("against", one["signs_against"])
         yield from _marked("not seen", one["signs_unseen"])
-    first = found["ranked"][0]["runbook"]
     yield ""
-    if found["next_command"] is None:
-        yield "No runbook fits well enough to run it. Compare the signs, or escalate: docs/escalation.md"
-        return
-    yield f"Read docs/runbooks/{first}.md. Run it; it asks before each decision that is yours:"
-    yield f"  {found['next_command']}"
 
 
 def _marked(word: str, lines: Sequence[str]) -> Iterator[str]:

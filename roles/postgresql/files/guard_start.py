@@ -8,6 +8,7 @@ A member with standby.signal can only start as a standby, so it may start. Any o
 this program asks the other members and each repository, all at the same time:
 
 - Another member is primary, or a member or a repository has a newer timeline: PostgreSQL does not start.
+- One of them has more WAL of this member's own timeline: its disk is an old copy, and PostgreSQL does not start.
 - At a boot, the other hosts may still be off. The program waits until enough of them answer, see
   history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
 - Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
@@ -30,10 +31,12 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
     history_facts,
     history_rules,
+    received_wal,
 )
 
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
@@ -80,22 +83,44 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
     restored = (Path(member["data_dir"]) / "recovery.signal").exists()
     control = None if restored else controldata_facts.read(member, run=run)
     timeline = max(control.timeline, control.min_recovery_timeline) if control else 0
+    end = end_of_wal(member, timeline) if control else None
     begin, told = time.monotonic(), False
     while True:
         with ThreadPoolExecutor(1) as pool:
             primaries = pool.submit(other_primaries, member, given.health_port, given.timeout)
-            witnesses = history_facts.witnesses(member, control.system_id, run) if control else []
+            witnesses = history_facts.witnesses(member, control, run) if control else []
         newer = history_rules.newer(timeline, witnesses)
         if primaries.result():
             return beside(member, primaries.result())
         if newer:
             return "" if is_accepted(Path(given.accepted)) else replaced(member, timeline, newer, given.accepted)
+        if end is not None and (further := history_rules.further(timeline, end, witnesses)):
+            return "" if is_accepted(Path(given.accepted)) else outdated(member, end, further)
         if history_rules.have_spoken(witnesses, impatient=time.monotonic() - begin >= given.patience) or not booting():
             return ""
         if not told:
             say(waiting(member, witnesses))
             told = True
         time.sleep(RETRY_SECONDS)
+
+
+def end_of_wal(member: Member, timeline: int) -> int | None:
+    """None if it is unknown. A full /tmp must not keep the only primary down."""
+    try:
+        held = received_wal.on_disk(member, None, run=run)
+    except (OSError, ResilienceError) as error:
+        say(f"the end of this member's WAL is not compared, because it cannot be read: {error}")
+        return None
+    return lsn_number(held["end_lsn"]) if held["timeline"] == timeline and held["end_lsn"] else None
+
+
+def outdated(member: Member, end: int, further: t.Sequence[history_rules.Witness]) -> str:
+    holders = ", ".join(f"{one.name} has it up to {lsn_text(one.lsn)}" for one in further)
+    return (
+        f"{member['name']} would start as a primary whose WAL ends at {lsn_text(end)}, but {holders}. So its disk is an"
+        " old copy, or has lost writes. Nothing was started. Next: run the playbook failover, then the playbook rejoin."
+        " If no standby is left, run the playbook restore."
+    )
 
 
 def beside(member: Member, primaries: t.Sequence[str]) -> str:
@@ -128,7 +153,7 @@ def is_accepted(path: Path) -> bool:
     reason = (owned_files.read(path) or "").strip()
     if reason:
         owned_files.remove(path)
-        say(f"this member starts although a newer timeline exists. The loss is accepted: {reason}")
+        say(f"this member starts although it lacks newer WAL. The loss is accepted: {reason}")
     return bool(reason)
 
 

@@ -90,7 +90,7 @@ def missing(names: Iterable[str], described: Mapping[str, str]) -> InputError:
     example = ", ".join(f'"{name}": "…"' for name in wanted)
     return InputError(
         f"the runbook needs a value for {' and '.join(f'${name}' for name in wanted)}",
-        possible="; ".join(f"{name}: {described[name]}" for name in wanted if name in described) or None,
+        possible="; ".join(f"{name}: {described[name].rstrip('.')}" for name in wanted if name in described) or None,
         next_step=f"run this command again with -e '{{\"resilience_runbook_parameters\": {{{example}}}}}'",
     )
 

@@ -436,6 +436,15 @@ def test_a_member_whose_wal_is_removed_is_restored_with_that_reason(standby: Hos
     assert (answer["method"], answer["tried"]) == ("restore", [f"start: {REMOVED.strip()}"])
 
 
+def test_a_standby_that_is_ahead_on_the_primarys_timeline_keeps_its_data(standby: Host) -> None:
+    (standby.data / "pg_wal" / "00000002.history").write_text(HISTORY, encoding="utf-8")
+    standby.segment("000000020000000000000005")
+    standby.logged = "FATAL:  requested starting point 0/9000000 is ahead of the WAL flush position of this server\n"
+    with pytest.raises(UnknownError, match="old copy"):
+        module.act(standby.given(), check_mode=False)
+    assert "restored" not in standby.done
+
+
 def test_a_deferred_restore_leaves_the_data_until_it_is_requested(standby: Host) -> None:
     standby.logged = REMOVED
     assert module.act(standby.given(restore="deferred"), check_mode=False)["deferred"]

@@ -78,12 +78,15 @@ class Guard:
         control = types.SimpleNamespace(timeline=8, min_recovery_timeline=9, system_id="77")
         monkeypatch.setattr(self.module.controldata_facts, "read", lambda *_given, **_more: control)
         monkeypatch.setattr(self.module.history_facts, "witnesses", self.witnesses)
+        self.their_lsn, held = 0x3000100, {"timeline": 9, "end_lsn": "0/3000100"}
+        monkeypatch.setattr(self.module.received_wal, "on_disk", lambda *_given, **_more: held)
         monkeypatch.setattr(self.module, "booting", lambda: self.boots)
         monkeypatch.setattr(self.module, "RETRY_SECONDS", 0)
 
     def witnesses(self, *_given: t.Any) -> list[Witness]:
         names = {"pg-0": MEMBER, "pg-1": MEMBER, "repository 1": REPOSITORY, "repository 2": REPOSITORY}
-        return [Witness(*one, timeline) for one, timeline in zip(names.items(), self.rounds.pop(0), strict=True)]
+        answers = zip(names.items(), self.rounds.pop(0), strict=True)
+        return [Witness(*one, timeline, lsn=self.their_lsn) for one, timeline in answers]
 
     def start(self, port: int = 1, *options: str, peers: t.Sequence[str] = ("127.0.0.1",)) -> tuple[int, str]:
         names = [{"name": "pg-a1", "address": "192.0.2.1"}]
@@ -153,6 +156,12 @@ def test_a_replaced_primary_stays_down_while_its_successor_is_off(guard: Guard, 
     guard.rounds = [known]
     code, words = guard.start()
     assert code == 1 and f"on timeline 9, but {who} has timeline 10" in words
+
+
+@pytest.mark.parametrize(("known", "code"), [((9, None, 0, 0), 1), ((None, None, 0, 9), 1), ((8, 8, 8, 8), 0)])
+def test_a_primary_stays_down_if_others_have_more_wal_of_its_timeline(guard: Guard, known: t.Any, code: int) -> None:
+    guard.rounds, guard.their_lsn = [known], 0x3000108
+    assert guard.start()[0] == code
 
 
 def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:

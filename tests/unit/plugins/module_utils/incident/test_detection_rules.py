@@ -481,6 +481,34 @@ def test_the_command_contains_the_hosts_that_the_runbook_needs(
         assert detection_rules.parameters(detection_rules.ranked(books, seen)[0], seen) == hosts
 
 
+@pytest.mark.parametrize(
+    ("down", "playbook", "hosts"),
+    [
+        (["pg-a1"], "runbook", {"PRIMARY": "pg-a1"}),
+        (["pg-a2", "pg-b1"], "runbook", {"MEMBER": "pg-a2"}),
+        (["pg-a1", "pg-b1"], "failover", {}),
+        (["pg-a1", "pg-a2", "pg-b1"], "failover", {}),
+    ],
+)
+def test_with_any_members_down_the_advised_command_needs_no_further_value(
+    down: list[str], playbook: str, hosts: dict[str, str], books: list[Runbook]
+) -> None:
+    lab = Lab()
+    for member in down:
+        lab = lab.stops(member, Standing.REFUSED, "Connection refused", "Connection refused")
+    seen = (lab.primary_lost() if "pg-a1" in down else lab).observed()
+    found = detection_rules.ranked(books, seen)
+    assert (detection_rules.next_playbook(found, seen), detection_rules.parameters(found[0], seen)) == (playbook, hosts)
+
+
+def test_each_scenario_leads_to_its_runbook_unless_that_would_refuse_the_engine(books: list[Runbook]) -> None:
+    for name, _way, lab in SCENARIOS:
+        found = detection_rules.ranked(books, lab.observed())
+        for engine in ("manual", "patroni"):
+            advised = detection_rules.next_playbook(found, replace(lab.observed(), engine=engine))
+            assert (advised == "runbook") == (engine in found[0].book.engines), name
+
+
 def test_each_runbook_with_signs_has_a_tested_fault(books: list[Runbook]) -> None:
     shown = {name for name, _way, _lab in SCENARIOS}
     assert {book.id for book in books if book.signs or book.alerts} == shown

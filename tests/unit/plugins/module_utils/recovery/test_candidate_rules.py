@@ -375,7 +375,7 @@ def test_a_region_whose_hosts_answer_is_not_called_lost() -> None:
     stopped = [{**one, "standing": "refused", "ssh_answers": True} for one in BOTH_LOST]
     with pytest.raises(RefusedError) as error:
         candidate_rules.failover(cluster(*stopped, LEFT))
-    assert error.value.next_variables == {}
+    assert error.value.next_host == "pg-a1,pg-a2"
     assert "resilience_lost_region" not in error.value.as_result()["msg"]
 
 
@@ -442,11 +442,10 @@ def test_a_restore_is_not_advised_while_a_stopped_member_may_start() -> None:
     stopped = [{**unseen(name), "standing": "refused", "ssh_answers": True} for name in ("pg-a1", "pg-a2")]
     with pytest.raises(RefusedError) as error:
         candidate_rules.failover(cluster(*stopped))
-    assert error.value.next_variables == {}, "the region is not lost"
+    assert not error.value.next_variables, "the region is not lost"
     with pytest.raises(RefusedError) as error:
         candidate_rules.failover(cluster(*stopped), lost="pg-a1")
-    refused(error.value, "Next: start PostgreSQL on pg-a1, pg-a2, then run this command again")
-    assert error.value.next_playbook is None
+    assert (error.value.next_host, error.value.next_playbook) == ("pg-a1,pg-a2", "status")
 
 
 def test_a_failover_waits_until_the_newest_standby_replays() -> None:
