@@ -223,7 +223,7 @@
       fraiseql.resilience.owned_files:
         files:
           - dest: /var/lib/fraiseql-resilience/fenced
-            content: "{{ (asked | combine({'resilience_restore_member': item})) | to_json if item == restore.member else 'restore' }}"
+            content: "{{ (asked | combine({'resilience_restore_member': item}) if item == restore.member else {}) | to_json | b64encode }}"
       vars:
         names: "{{ query('ansible.builtin.varnames', '^resilience_(restore_|lost_region$)') }}"
         asked: "{{ dict(names | zip(query('ansible.builtin.vars', *names))) }}"

@@ -119,7 +119,7 @@ def test_rejoin_keeps_the_standbys_of_a_primary_that_runs_on_an_old_copy(fresh_l
     lab = fresh_lab
     put_back_old_data(lab)
     lab.said("pg-a1", f"echo test >/run/resilience-accept-loss && systemctl start {UNIT}")
-    assert lab.play("rejoin", tmp_path, seconds=3 * SECONDS).rc != 0
+    assert lab.play("rejoin", tmp_path, seconds=3 * SECONDS, redundancy_timeout_seconds=10).rc != 0
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.standbys] == ["500"] * 2
 
 
@@ -142,3 +142,18 @@ def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab,
         on_call.cancel()
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
+
+
+def test_a_recovery_does_not_wait_for_a_report_on_a_standby(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql("pg-b1", "ALTER SYSTEM SET max_standby_streaming_delay = -1")
+    lab.sql("pg-b1", "SELECT pg_reload_conf()")
+    lab.sql("pg-a1", "CREATE TABLE report AS SELECT 1")
+    assert eventually(lambda: lab.sql("pg-b1", "SELECT 1 FROM pg_class WHERE relname = 'report'"), seconds=SECONDS)
+    lab.said("pg-b1", "systemd-run --uid=postgres psql -c 'SELECT pg_sleep(3600) FROM report'")
+    sleeps = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'PgSleep'"
+    assert eventually(lambda: lab.sql("pg-b1", sleeps), seconds=SECONDS)
+    lab.sql("pg-a1", "TRUNCATE report")
+    assert eventually(lambda: "a reader blocks" in lab.play("status", tmp_path, confirm=None).said, seconds=SECONDS)
+    rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert rejoined.rc == 0, rejoined.said

@@ -90,6 +90,7 @@ SELECT json_build_object(
        'max_locks_per_transaction')),
   'senders', (SELECT coalesce(json_agg(json_build_object(
       'name', application_name, 'state', state, 'sync_state', sync_state,
+      'ahead', state = 'streaming' AND replay_lsn > sent_lsn,
       'flushed_lsn', flush_lsn, 'replayed_lsn', replay_lsn, 'lag_seconds', extract(epoch FROM replay_lag))), '[]')
       FROM pg_stat_replication),
   'slots', (SELECT coalesce(json_agg(json_build_object('name', slot_name, 'active', active, 'wal_status', wal_status,

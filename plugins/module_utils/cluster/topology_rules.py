@@ -11,6 +11,7 @@ import typing as t
 from dataclasses import dataclass
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 
@@ -32,6 +33,7 @@ REPAIRED_BY = {
     "archiver_failing": "runbooks.archiving_fails.respond",
     "archive_command_foreign": "runbooks.archiving_fails.respond",
     "setting_below_primary": "site",
+    "standby_ahead": "detect",
     # A person switched the protection off, so a person decides when it returns. detect shows the statement for that.
     "commits_unprotected": "detect",
 }
@@ -275,7 +277,21 @@ def _of_receivers(primary: Member, receivers: t.Mapping[str, str]) -> t.Iterator
             yield Hazard("receiver_away", Verdict.FAILED, f"{name} does not receive WAL from {primary.name}")
 
 
+def _is_ahead(standby: Member, primary: Member) -> bool:
+    """Such a standby may report that it streams. Members are not read at one instant, so positions can mislead."""
+    if any(one["name"] == standby.name and one.get("ahead") for one in primary.senders):
+        return True
+    idle = any(one["name"] == slot_name(standby.name) and not one["active"] for one in primary.slots)
+    further = lsn_number(standby.written_lsn or "0/0") > lsn_number(primary.written_lsn or "0/0")
+    return idle and further and standby.timeline == primary.timeline
+
+
 def _of_standby(standby: Member, primary: Member) -> t.Iterator[Hazard]:
+    if _is_ahead(standby, primary):
+        yield Hazard(
+            "standby_ahead", Verdict.FAILED,
+            f"{standby.name} has more WAL than {primary.name}, which may run on an old copy of its disk", standby.name,
+        )  # fmt: skip
     if standby.receiving_from is None:
         yield Hazard("standby_not_streaming", Verdict.FAILED, f"{standby.name} does not stream", standby.name)
     if standby.timeline is not None and primary.timeline is not None and standby.timeline != primary.timeline:

@@ -60,6 +60,7 @@ def test_a_healthy_cluster_has_no_hazard() -> None:
 FAULTS: dict[str, tuple[Member, Member]] = {
     "system_id_mismatch": (PRIMARY, STANDBY._replace(system_id="78")),
     "standby_not_streaming": (PRIMARY, STANDBY._replace(receiving_from=None)),
+    "standby_ahead": (PRIMARY._replace(senders=[sender("pg-a2", ahead=True)]), STANDBY),
     "timeline_mismatch": (PRIMARY, STANDBY._replace(timeline=2)),
     "primary_replaced": (PRIMARY._replace(senders=[]), STANDBY._replace(timeline=4, receiving_from=None)),
     "replay_behind": (PRIMARY, STANDBY._replace(replay_waits_for="delay")),
@@ -84,6 +85,12 @@ def test_each_fault_is_found_and_no_other_one(code: str) -> None:
     assert topology_rules.verdict([primary, standby, REMOTE]) is Verdict.FAILED
     assert topology_rules.verdict([primary, standby, REMOTE], tolerated=[code]) is Verdict.PASSED
     assert topology_rules.verdict([primary, standby, REMOTE], tolerated=["no_primary"]) is Verdict.FAILED
+
+
+def test_a_higher_position_counts_only_if_the_primary_sends_nothing() -> None:
+    later = STANDBY._replace(written_lsn="0/6000000")
+    assert codes([PRIMARY, later]) == []
+    assert codes([PRIMARY._replace(slots=[{**PRIMARY.slots[0], "active": False}]), later]) == ["standby_ahead"]
 
 
 def test_a_receiver_without_a_stream_is_a_hazard() -> None:
