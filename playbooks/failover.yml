@@ -49,7 +49,7 @@
 
     - name: Check that no restore is the cause of the outage
       ansible.builtin.include_tasks: tasks/unfinished_restore.yml
-      when: cluster.primary is none and cluster.members | selectattr('standing', '==', 'refused') | length > 1
+      when: cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | length == 0
 
     # Later checks of the cluster do not wait for these members.
     - name: Store in a variable which members cannot follow a new primary

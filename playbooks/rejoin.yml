@@ -70,8 +70,32 @@
     - name: Store in a variable which hosts must rejoin
       ansible.builtin.set_fact:
         rejoining: "{{ returning }}"
+        leaderless: "{{ [cluster.primary] if cluster.engine == 'patroni' and cluster.patroni.leader is none and not ansible_check_mode else [] }}"
       delegate_to: localhost
       delegate_facts: true
+
+# Standbys follow only a leader.
+- name: Let Patroni manage the primary again
+  hosts: "{{ hostvars.localhost.leaderless | default([]) }}"
+  gather_facts: true
+  gather_subset: ["!all", "!min", distribution]
+  vars:
+    unit_name: "{{ resilience_patroni_unit | default('patroni.service') }}"
+  tasks:
+    - name: Read the state of Patroni's unit on the primary
+      fraiseql.resilience.shell_info:
+        cmd: systemctl show --value --property=LoadState {{ unit_name | quote }}
+      register: patroni_unit
+
+    # Only a restore starts PostgreSQL while Patroni is masked.
+    - name: Complete the handover of a killed restore to Patroni
+      ansible.builtin.include_tasks: tasks/engine_patroni/restored.yml
+      when: patroni_unit.stdout == 'masked'
+
+    - name: Start Patroni on the primary
+      ansible.builtin.systemd_service:
+        name: "{{ unit_name }}"
+        state: started
 
 - name: Rejoin the missing members
   hosts: "{{ hostvars.localhost.rejoining | default([]) }}"

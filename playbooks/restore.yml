@@ -219,18 +219,26 @@
           {{ restore.members | map('extract', hostvars) | rejectattr('stopped.verdict', 'defined') | map(attribute='inventory_hostname') }}
 
     # For tasks/unfinished_restore.yml. That mark is removed before any member serves clients, so a stale target is never advised.
-    - name: Write the restore's target into the fence mark of the restored member
-      fraiseql.resilience.owned_files:
-        files:
-          - dest: /var/lib/fraiseql-resilience/fenced
-            content: "{{ (asked | combine({'resilience_restore_member': item}) if item == restore.member else {}) | to_json | b64encode }}"
-      vars:
-        names: "{{ query('ansible.builtin.varnames', '^resilience_(restore_|lost_region$)') }}"
-        asked: "{{ dict(names | zip(query('ansible.builtin.vars', *names))) }}"
-      delegate_to: "{{ item }}"
-      loop: "{{ restore.members }}"
-      # A full disk must not stop the restore.
-      failed_when: false
+    - name: Record the restore's target, or report why not
+      block:
+        - name: Write the restore's target into the fence mark of the restored member
+          fraiseql.resilience.owned_files:
+            files:
+              - dest: /var/lib/fraiseql-resilience/fenced
+                content: "{{ (asked | map('join', '=') | join('\n') if item == restore.member else '') | b64encode }}"
+          vars:
+            names: "{{ query('ansible.builtin.varnames', '^resilience_(restore_|lost_region$)') }}"
+            asked: "{{ names | zip(query('ansible.builtin.vars', *names)) | rejectattr('1', 'none') + [['resilience_restore_member', item]] }}"
+          delegate_to: "{{ item }}"
+          loop: "{{ restore.members }}"
+          register: marked
+      rescue:
+        # A full disk must not stop the restore.
+        - name: Report why the restore's target is not recorded
+          ansible.builtin.debug:
+            msg: >-
+              WARNING: If this run is killed, no playbook can print its command again, so keep that command:
+              {{ marked.results | select('failed') | map(attribute='msg') | join('; ') }}
 
     - name: Fence a lost region
       ansible.builtin.include_tasks: tasks/region_given_up.yml

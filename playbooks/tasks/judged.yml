@@ -76,6 +76,11 @@
   delegate_to: localhost
   register: judged
 
+- name: judged | Keep the checks of a failover from later operations of the same run
+  ansible.builtin.set_fact:
+    failover_archive: "{{ failover_archive | combine({'promotion': []}) }}"
+  when: failover_archive.promotion is defined
+
 - name: judged | Read the version of pgBackRest
   ansible.builtin.command:
     argv: [pgbackrest, version]

@@ -99,7 +99,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import obstacle
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import (
+    obstacle,
+    on_one_timeline,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 
 #: Older lines of a log may be about a cause that has been repaired.
@@ -136,19 +139,22 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         patroni.pause(scope, given["timeout"], run=run, config=config)
         return {"changed": True}
     if state == "reinitialized":
-        demand_curable(member)
+        demand_curable(member, api.get("cluster")["members"])
         api.change("reinitialize", "POST", {"force": True}, given["timeout"])
     else:
         api.change("restart", "POST", {}, given["timeout"])
     return {"changed": True}
 
 
-def demand_curable(member: dict[str, t.Any]) -> None:
-    """:raises RefusedError: the member's log shows a cause that new data would not remove."""
+def demand_curable(member: dict[str, t.Any], known: list[dict[str, t.Any]]) -> None:
+    """:raises RefusedError: the member's log shows a cause that new data would not remove, or WAL that only it has."""
     # Without a logging collector, PostgreSQL writes into Patroni's journal. A standby tries again every five seconds.
     journal = ["journalctl", f"--unit={member['unit']}", "--since=-1min", "--output=cat"]
     collected = ServerLog.of(member, run).tail().splitlines()[-RECENT_LINES:]
     found = obstacle("\n".join([run(journal, timeout=10, check=False).stdout, *collected]))
+    timelines = {one.get("timeline") for one in known if one["role"] == "leader" or one["name"] == member["name"]}
+    if len(timelines - {None}) <= 1:
+        found = on_one_timeline(found)
     if found.lasts and not found.of_data:
         raise RefusedError(
             f"{member['name']} does not stream, and a rebuild would not help: {found.reason}",

@@ -22,7 +22,7 @@ import following
 import pytest
 from advice_faults import in_inventory
 from lab_hosts import Lab
-from labs import FOLDER, FRESH, LAB
+from labs import FOLDER, FRESH, FRESH_PATRONI, LAB
 from rounds import Bench
 from saved_lab import SavedLab
 
@@ -74,6 +74,12 @@ def lab() -> t.Iterator[Lab]:
 def fresh_lab() -> t.Iterator[Lab]:
     """A lab that the test may leave broken."""
     yield from created(FRESH)
+
+
+@pytest.fixture
+def fresh_patroni_lab() -> t.Iterator[Lab]:
+    """The same with the engine Patroni."""
+    yield from created(FRESH_PATRONI)
 
 
 @pytest.fixture(scope="module")

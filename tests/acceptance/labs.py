@@ -30,6 +30,10 @@ FRESH = {
     **LAB, "lab_name": _NAME, "lab_subnet": _SUBNET, "lab_directory": str(FOLDER / _NAME), "lab_monitoring": False,
     "resilience_evidence_directory": str(FOLDER / f"evidence-{_NAME}"),
 }  # fmt: skip
+FRESH_PATRONI = {
+    **FRESH, "lab_name": "fresh-patroni", "lab_subnet": "198.19.32.0/20",
+    "lab_directory": str(FOLDER / "fresh-patroni"), "resilience_ha_engine": "patroni",
+}  # fmt: skip
 
 
 def play(playbook: str | Path, inventory: str, lab: dict[str, t.Any], *options: str) -> None:

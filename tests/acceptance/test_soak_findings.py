@@ -105,6 +105,16 @@ def put_back_old_data(lab: Lab) -> None:
     lab.said("pg-a1", f"{stop} && rm -r {DATA} && mv {DATA}.old {DATA}")
 
 
+def lose_last_writes(lab: Lab) -> None:
+    """Switch all members off. pg-a1 then lacks the table ``later``, which no repository has."""
+    machines = Machines(lab)
+    lab.said("pg-a1", "pkill -STOP -f '^postgres: .*archiver'")
+    machines.copy_disk("pg-a1")
+    lab.sql("pg-a1", "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    machines.power_off(*lab.members)
+    machines.put_back_disk("pg-a1")
+
+
 def test_a_primary_on_an_old_copy_of_its_disk_loses_no_row(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab
     put_back_old_data(lab)
@@ -113,6 +123,80 @@ def test_a_primary_on_an_old_copy_of_its_disk_loses_no_row(fresh_lab: Lab, tmp_p
         assert lab.on("pg-a1").run(f"systemctl start {UNIT}").rc != 0, "the repositories have more WAL, too"
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+def test_pg_receivewal_keeps_a_primary_down_that_has_lost_its_last_writes(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    lose_last_writes(lab)
+    machines.on("pg-a1")
+    refusal = f"journalctl --unit={UNIT} | grep 'repo-a-receiver has it up to'"
+    assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
+    assert machines.primary() is None
+    machines.end_faults()
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+def test_a_primary_with_all_its_wal_boots_without_its_standbys(fresh_lab: Lab) -> None:
+    machines = Machines(fresh_lab)
+    machines.power_off(*fresh_lab.members)
+    machines.on("pg-a1")
+    assert eventually(machines.primary, seconds=SECONDS)
+
+
+def test_patroni_does_not_start_a_leader_that_has_lost_its_last_writes(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
+    lose_last_writes(lab)
+    machines.on("pg-a1")
+    refusal = "journalctl --unit=patroni | grep 'repo-a-receiver has it up to'"
+    assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
+    machines.end_faults()
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
+    machines.power_off("pg-a2")
+    assert eventually(lambda: not lab.sql("pg-a1", f"{STREAMING} AND sync_state = 'sync'"), seconds=SECONDS)
+    lab.sql("pg-a1", "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    assert eventually(
+        lambda: lab.value("pg-a1", "SELECT current_setting('synchronous_standby_names') = ''") == "t", seconds=SECONDS
+    )
+    machines.power_off("pg-a1")
+    machines.on_disk("pg-a1", f"find {DATA} -mindepth 1 -delete")
+    machines.end_faults()
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+@pytest.mark.parametrize("reboot", [False, True])
+def test_the_advice_hands_a_killed_restore_to_patroni(fresh_patroni_lab: Lab, tmp_path: Path, reboot: bool) -> None:
+    lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
+    kill_restore(lab, tmp_path, until=f"systemctl is-active {UNIT} && ! systemctl is-active patroni")
+    if reboot:
+        machines.power_off("pg-a1")
+        machines.end_faults()
+    follow_the_advice(lab, tmp_path)
+    assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
+
+
+def test_rejoin_keeps_a_standby_whose_wal_differs_from_the_archive(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    put_back_old_data(lab)
+    with lab.frozen("pg-a2"), lab.frozen("pg-b1"):
+        lab.said("pg-a1", f"echo test >/run/resilience-accept-loss && systemctl start {UNIT}")
+        lab.sql("pg-a1", "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE NOT active")
+        lab.sql("pg-a1", "ALTER SYSTEM SET wal_keep_size = 0")
+        lab.sql("pg-a1", "SELECT pg_reload_conf()")
+        for _one in range(6):
+            lab.sql("pg-a1", "SELECT pg_logical_emit_message(false, 'x', repeat('x', 300000)); SELECT pg_switch_wal()")
+        waiting = "SELECT 1 FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'"
+        assert eventually(lambda: not lab.sql("pg-a1", waiting), seconds=SECONDS)
+        lab.sql("pg-a1", "CHECKPOINT")
+    rejoined = lab.play("rejoin", tmp_path, seconds=3 * SECONDS, redundancy_timeout_seconds=10)
+    assert rejoined.rc != 0, rejoined.said
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.standbys] == ["500"] * 2
 
 
 def test_rejoin_keeps_the_standbys_of_a_primary_that_runs_on_an_old_copy(fresh_lab: Lab, tmp_path: Path) -> None:
@@ -130,16 +214,20 @@ def test_the_advice_brings_several_crashed_members_back(fresh_lab: Lab, tmp_path
     follow_the_advice(fresh_lab, tmp_path)
 
 
-def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path) -> None:
-    lab = fresh_lab
+def kill_restore(lab: Lab, folder: Path, until: str) -> None:
+    """Kill a restore to the time before the table ``later``, as soon as the command ``until`` succeeds on pg-a1."""
     target = lab.value("pg-a1", "SELECT pg_create_restore_point('before')")
     lab.sql("pg-a1", "CREATE TABLE later ()")
-    on_call = OnCall(Machines(lab), tmp_path, print)
+    on_call = OnCall(Machines(lab), folder, print)
     with ThreadPoolExecutor() as pool:
         pool.submit(on_call.run, on_call.command("restore", restore_type="lsn", restore_target=target))
-        marked = f"until grep -qs {target} /var/lib/fraiseql-resilience/fenced; do sleep 0.1; done"
-        lab.said("pg-a1", f"timeout {SECONDS} sh -c '{marked}'")
+        lab.said("pg-a1", f"timeout {SECONDS} sh -c 'until {until}; do sleep 0.1; done'")
         on_call.cancel()
+
+
+def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    kill_restore(lab, tmp_path, until="grep -qs restore_target /var/lib/fraiseql-resilience/fenced")
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
 

@@ -19,6 +19,7 @@ AS_ROOT = [] if os.geteuid() == 0 else ["sudo", "-n"]
 #: What a member keeps on its disk beside its configuration.
 DISK = "var/lib/postgresql var/lib/fraiseql-resilience"
 SNAPSHOT = "/root/old-disk.tar"
+SYNC = "sync --file-system /var/lib"
 DATA = "var/lib/postgresql/17/main"
 #: A partition ends by itself after this time, even if the soak was killed.
 CUT_SECONDS = 1800
@@ -98,9 +99,12 @@ class Machines:
 
     # Faults
 
-    def off(self, *hosts: str) -> None:
+    def power_off(self, *hosts: str) -> None:
         self._podman("kill", hosts)
         self._podman("wait", hosts)
+
+    def off(self, *hosts: str) -> None:
+        self.power_off(*hosts)
         # An object store keeps what it has acknowledged. The lab's one would not.
         self._disk("lose_cache", set(hosts) - set(self.lab.group("stores")))
 
@@ -148,16 +152,23 @@ class Machines:
 
     def wipe(self, member: str) -> None:
         """The member boots without its data."""
-        self._boot_after(member, f"find /{DATA} /var/lib/postgresql/history -mindepth 1 -delete")
+        self.off(member)
+        self.on_disk(member, f"find /{DATA} /var/lib/postgresql/history -mindepth 1 -delete && {SYNC}")
+        self.on(member)
 
     def copy_disk(self, member: str) -> None:
         """Keep a snapshot for :meth:`old_disk`."""
         self.freeze(member)
-        self._on_disk(member, f"tar -cf {SNAPSHOT} {DISK}")
+        self.on_disk(member, f"tar -cf {SNAPSHOT} {DISK}")
         self.thaw(member)
 
     def old_disk(self, member: str) -> None:
-        self._boot_after(member, f"rm -r {DISK} && tar -xf {SNAPSHOT}")
+        self.off(member)
+        self.put_back_disk(member)
+        self.on(member)
+
+    def put_back_disk(self, member: str) -> None:
+        self.on_disk(member, f"rm -r {DISK} && tar -xf {SNAPSHOT} && {SYNC}")
 
     def end_faults(self) -> None:
         """Also switch on the hosts that a fence agent has switched off."""
@@ -167,11 +178,6 @@ class Machines:
         self.on(*self.hosts)
         for host in self.hosts:
             eventually(functools.partial(self.lab.answers, host), seconds=300)
-
-    def _boot_after(self, member: str, script: str) -> None:
-        self.off(member)
-        self._on_disk(member, f"{script} && sync --file-system /var/lib")
-        self.on(member)
 
     def _keep_delay(self) -> None:
         if self._delayed:
@@ -185,7 +191,7 @@ class Machines:
         with ThreadPoolExecutor() as pool:
             list(pool.map(change, hosts))
 
-    def _on_disk(self, host: str, script: str) -> None:
+    def on_disk(self, host: str, script: str) -> None:
         """Without chroot, a link on the host's disk could lead root to the files of this machine."""
         mounted = 'chroot "$(podman mount "$0")" sh -c "$1" && podman unmount "$0"'
         argv = [*AS_ROOT, "sh", "-c", mounted, self.containers[host], script]

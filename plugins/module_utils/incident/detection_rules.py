@@ -175,8 +175,8 @@ def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     if seen.needs_site:
         return "site"
     hazards = {fact.name for fact in seen.facts if fact.source == "hazard"}
-    # With several suspects, failover promotes no member. It reads their hosts, and says how to go on.
-    if "no_primary" in hazards and seen.suspects and not seen.blind:
+    # With several suspects, or with Patroni, failover promotes no member. It reads the hosts, and says how to go on.
+    if "no_primary" in hazards and (seen.suspects or seen.engine == "patroni") and not seen.blind:
         return "failover"
     return "rejoin" if "standby_not_streaming" in hazards else None
 

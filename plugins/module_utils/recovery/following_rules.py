@@ -17,6 +17,7 @@ OF_DATA = re.compile(
 )
 #: On the primary's own timeline, the standby has WAL that the primary has not written, or has written differently.
 OTHER_WAL = re.compile(r"ahead of the WAL flush position|incorrect prev-link")
+REMOVED = re.compile(r"segment ([0-9A-F]{24}) has already been removed")
 #: The host, its settings or its login are the cause, and waiting does not help. A restored member would fail, too.
 OF_HOST = re.compile(
     r"insufficient parameter settings|is a lower setting than on the primary"
@@ -32,11 +33,12 @@ MOST = 3
 
 
 class Obstacle(t.NamedTuple):
-    """``lasts``: waiting does not help. ``of_data``: a restore helps."""
+    """``lasts``: waiting does not help. ``of_data``: a restore helps. ``other_wal``: its WAL is not the primary's."""
 
     reason: str
     lasts: bool = False
     of_data: bool = False
+    other_wal: bool = False
 
 
 def obstacle(log: str) -> Obstacle:
@@ -50,16 +52,22 @@ def obstacle(log: str) -> Obstacle:
     if len(of_data) > 1 or any("prev-link" not in line for line in of_data):
         since = lines[max(place for place, line in enumerate(lines) if line == of_data[-1]) :]
         if not (_last(since, PASSING) or (_last(lines, PASSING) and "prev-link" in of_data[-1])):
-            return Obstacle(of_data[-1], lasts=True, of_data=True)
+            return Obstacle(of_data[-1], lasts=True, of_data=True, other_wal=_has_other_wal(of_data[-1], log))
     return Obstacle(_last(lines, FATAL) or "PostgreSQL's log gives no reason")
 
 
 def on_one_timeline(found: Obstacle) -> Obstacle:
     """For a standby on its primary's timeline. No fork tells which commits a restore would remove."""
-    if not (found.of_data and OTHER_WAL.search(found.reason)):
+    if not (found.of_data and found.other_wal):
         return found
     cause = "The primary may run on an old copy of its disk. Keep this member's data: they may have acknowledged rows"
     return Obstacle(f"{found.reason}. {cause}", lasts=True)
+
+
+def _has_other_wal(reason: str, log: str) -> bool:
+    """A standby asks the primary for a segment that it has got from the archive only if that segment does not fit."""
+    removed = REMOVED.search(reason)
+    return f'restored log file "{removed[1]}"' in log if removed else OTHER_WAL.search(reason) is not None
 
 
 def _last(lines: t.Sequence[str], pattern: re.Pattern[str]) -> str:

@@ -1,10 +1,11 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks the other members and each repository for the newest timeline of this cluster: all at once."""
+"""Asks the other members, pg_receivewal and each repository for the newest timeline of this cluster: all at once."""
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import typing as t
@@ -20,6 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts, diverged
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
+    RECEIVER,
     REPOSITORY,
     Witness,
 )
@@ -98,12 +100,26 @@ def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner, seg
 
 
 def witnesses(member: t.Mapping[str, t.Any], control: controldata_facts.ControlData, run: Runner) -> list[Witness]:
-    """The other members, then the repositories."""
+    """The other members, then the repositories, then pg_receivewal."""
     others = [peer["name"] for peer in member["peers"] if peer["name"] != member["name"]]
-    with ThreadPoolExecutor(len(others) + 1) as pool:
+    with ThreadPoolExecutor(len(others) + 2) as pool:
+        receivers = pool.submit(_receivers, member, control.system_id, run)
         archives = pool.submit(repositories, member, control.system_id, run, control.wal_segment_bytes)
         peers = pool.map(lambda name: _peer(Primary.of(member, name, run=run), control.system_id), others)
-        return [*peers, *archives.result()]
+        return [*peers, *archives.result(), *receivers.result()]
+
+
+def _receivers(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
+    """pg_receivewal has no port. The pgBackRest server of its host returns its state file."""
+    if not (directory := member.get("receiver_directory")):
+        return []
+    name, get = member["receivers"][0], ("--repo=1", f"--repo1-path={directory}", "--raw", "repo-get", "receiver.json")
+    try:
+        wal = json.loads(client_of(member, run).call(*get).stdout)["wal"]
+        timeline = int(wal["timeline"]) if wal["system_id"] == system_id else 0
+        return [Witness(name, RECEIVER, timeline, lsn=int(wal["lsn"]))]
+    except (ResilienceError, LookupError, TypeError, ValueError):
+        return [Witness(name, RECEIVER, None)]
 
 
 def _peer(peer: Primary, system_id: str) -> Witness:

@@ -47,12 +47,13 @@ def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
     """Whether enough witnesses have answered for the start of a primary.
 
     A failover goes on without silent members and a silent repository, so these may have missed it. But one member is
-    the successor. And once the failover has ended, one repository has the new timeline.
+    the successor. And once the failover has ended, one repository has the new timeline. Only members and
+    pg_receivewal know the newest commits, which are not archived yet.
     """
-    members, repositories = (
-        [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY)
+    members, repositories, receivers = (
+        [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY, RECEIVER)
     )
-    return all(members) or (impatient and bool(repositories) and all(repositories))
+    return all(members) or (impatient and bool(repositories) and all(repositories) and (any(members) or all(receivers)))
 
 
 def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[str]) -> list[Witness]:

@@ -122,8 +122,7 @@ def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> d
     """
     source = standby(member)
     with owned_files.as_owner(source.directory / "segment", reading=True):
-        held = _held(source)
-        newest = contiguous([one for one in held if one.timeline == held[-1].timeline])
+        newest = newest_segments(source)
         if not newest:
             return {"timeline": None, "end_lsn": None, "commits": 0}
         _last, end = ends(newest, source.bin_dir, run=run)
@@ -186,6 +185,12 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
         "require_lsn": lsn_text(last + 1),
         "pieces": [_piece(source, one, first, last) for one, (first, last) in zip(missing, parts, strict=True)],
     }
+
+
+def newest_segments(source: Source) -> list[Segment]:
+    """The segments of the newest timeline, after their last gap."""
+    held = _held(source)
+    return contiguous([one for one in held if one.timeline == held[-1].timeline])
 
 
 def _held(source: Source) -> list[Segment]:

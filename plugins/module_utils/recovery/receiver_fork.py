@@ -270,19 +270,23 @@ def _history(directory: Path, timeline: int, source: Source) -> t.Sequence[Timel
         return source.history[: known.index(timeline)] if timeline in known else []
 
 
-def _demand_system(own: t.Sequence[Held], source: Source) -> None:
-    for one in reversed(own):
-        with one.path.open("rb") as file:
+def system_id_of(segments: t.Sequence[Path]) -> str | None:
+    """The cluster that wrote the last of these segments that has WAL; None if all are empty."""
+    for path in reversed(segments):
+        with path.open("rb") as file:
             page = file.read(SYSTEM_ID_OFFSET + 8)
         if len(page) == SYSTEM_ID_OFFSET + 8 and any(page):
-            (system_id,) = struct.unpack_from("=Q", page, SYSTEM_ID_OFFSET)
-            if str(system_id) != source.system_id:
-                raise RefusedError(
-                    f"pg_receivewal on {platform.node()} has stored WAL of another cluster than {source.name}: their"
-                    f" system identifiers are {system_id} and {source.system_id}",
-                    next_step=NEXT_STEP,
-                )
-            return
+            return str(struct.unpack_from("=Q", page, SYSTEM_ID_OFFSET)[0])
+    return None
+
+
+def _demand_system(own: t.Sequence[Held], source: Source) -> None:
+    if (system_id := system_id_of([one.path for one in own])) not in (None, source.system_id):
+        raise RefusedError(
+            f"pg_receivewal on {platform.node()} has stored WAL of another cluster than {source.name}: their"
+            f" system identifiers are {system_id} and {source.system_id}",
+            next_step=NEXT_STEP,
+        )
 
 
 def _sync(*folders: Path) -> None:

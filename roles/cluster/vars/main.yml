@@ -20,7 +20,8 @@ __resilience_receivers: >-
   {%- set found = [] -%}
   {%- for host in groups[resilience_repositories_group] | default([]) | select('in', groups[resilience_cluster])
       if hostvars[host].pgbackrest_receiver_enabled | default(pgbackrest_receiver_enabled | default(false)) | bool -%}
-  {%- set _ = found.append({'host': host, 'name': hostvars[host].pgbackrest_receiver_name | default(host ~ '-receiver')}) -%}
+  {%- set _ = found.append({'host': host, 'name': hostvars[host].pgbackrest_receiver_name | default(host ~ '-receiver'),
+      'directory': hostvars[host].pgbackrest_receiver_directory | default('/var/lib/fraiseql-resilience/received-wal/' ~ resilience_stanza)}) -%}
   {%- endfor -%}
   {{ found }}
 # Port of the members' health agents. health_port may be set for all hosts or only for the members.

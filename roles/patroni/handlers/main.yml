@@ -1,4 +1,8 @@
 ---
+- name: Reload systemd's units for Patroni
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+
 # Patroni also reloads PostgreSQL.
 - name: Reload Patroni
   ansible.builtin.systemd_service:

@@ -19,6 +19,14 @@
       - {dest: /usr/local/lib/fraiseql-resilience/armed_state.py, copy: ../../replication/files/armed_state.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/gateway_word.py, copy: ../../replication/files/gateway_word.py, mode: "0755"}
 
+- name: configure | Keep a former leader down if its disk is an old copy
+  fraiseql.resilience.files:
+    files:
+      - {dest: "/etc/systemd/system/{{ resilience_patroni_unit }}.d", directory: true, mode: "0755"}
+      - {dest: "/etc/systemd/system/{{ resilience_patroni_unit }}.d/resilience.conf", template: guard.conf.j2}
+  notify: Reload systemd's units for Patroni
+  when: not resilience_patroni_config
+
 - name: configure | Write Patroni's configuration
   fraiseql.resilience.files:
     files:

@@ -5,7 +5,8 @@
 """Receive WAL from the primary, flushed before it is acknowledged (pg_receivewal --synchronous).
 
 The receiver asks each member's health agent which member is primary, follows a new primary within a fraction of a
-second, and keeps its directory bounded. ``receiver.json`` there says what the receiver does.
+second, and keeps its directory bounded. ``receiver.json`` there says what the receiver does. Without a primary,
+it also says where the WAL ends: the start guard of a member reads this.
 
 Before each stream it compares its WAL with the primary's history. WAL beyond the fork is moved to ``diverged``, and the
 stream begins at the fork. pg_receivewal reads neither that folder nor ``receiver.json``.
@@ -34,7 +35,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import receiver_fork
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, receiver_fork
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import parse_history
 
@@ -53,6 +54,8 @@ RECORD_TIMEOUT = 10.0
 RETRY = 0.1
 #: The same while the primary refuses the stream.
 RETRY_REFUSED = 1.0
+#: Seconds without a primary after which the receiver reads the end of its WAL. A switchover takes less.
+WAITING = 2.0
 #: Seconds between two checks whether the streaming member is still the primary.
 WATCH = 0.5
 #: Consecutive checks that must find another primary before the stream ends.
@@ -108,12 +111,29 @@ class Receiver:
 
     def run_forever(self) -> t.NoReturn:
         while True:
-            primary = self.primary()
-            if primary is None:
-                self.tell("searching", None, "no member answers as primary")
-                time.sleep(RETRY)
-                continue
-            self.stream_from(primary)
+            self.stream_from(self.awaited_primary())
+
+    def awaited_primary(self) -> dict[str, t.Any]:
+        begin, reason = time.monotonic(), "no member answers as primary"
+        while (primary := self.primary()) is None:
+            if time.monotonic() - begin < WAITING:
+                self.tell("searching", None, reason)
+            elif self.told[0] != "waiting":
+                self.tell("waiting", None, reason, wal=self.end_of_wal())
+            time.sleep(RETRY)
+        return primary
+
+    def end_of_wal(self) -> dict[str, t.Any] | None:
+        """Return the cluster, the timeline and a position within the last complete record; None if they are unknown."""
+        source = received_wal.Source(self.settings["name"], self.directory, str(Path(self.program).parent))
+        try:
+            newest = received_wal.newest_segments(source)
+            last, _end = received_wal.ends(newest, source.bin_dir, run=run)
+            system_id = receiver_fork.system_id_of([one.path for one in newest])
+        except (OSError, ResilienceError) as error:
+            print(f"the end of the WAL cannot be read: {error}", flush=True)
+            return None
+        return {"system_id": system_id, "timeline": newest[0].timeline if newest else 0, "lsn": last + 1 if last else 0}
 
     def primary(self) -> dict[str, t.Any] | None:
         """Return the member whose health agent reports a primary; None if there is no such member, or more than one."""
@@ -327,7 +347,7 @@ class Receiver:
             for found in archive.glob(f"*/{segment[:16]}/{segment}-*")
         )
 
-    def tell(self, state: str, source: str | None, reason: str) -> None:
+    def tell(self, state: str, source: str | None, reason: str, **more: object) -> None:
         if self.told == (state, source):
             return
         self.told = (state, source)
@@ -335,7 +355,7 @@ class Receiver:
         print(f"{state} {source or ''} {reason}".rstrip(), flush=True)
         temporary = self.directory / "receiver.json.new"
         temporary.write_text(
-            json.dumps({"state": state, "source": source, "since": now, "reason": reason}), encoding="utf-8"
+            json.dumps({"state": state, "source": source, "since": now, "reason": reason, **more}), encoding="utf-8"
         )
         temporary.rename(self.directory / "receiver.json")
 

@@ -5,15 +5,15 @@
 """Refuses to start a second primary, or one that was replaced. systemd runs it before each start of PostgreSQL.
 
 A member with standby.signal can only start as a standby, so it may start. Any other member would become a primary. So
-this program asks the other members and each repository, all at the same time:
+this program asks the other members, pg_receivewal and each repository, all at the same time:
 
-- Another member is primary, or a member or a repository has a newer timeline: PostgreSQL does not start.
+- Another member is primary, or one of them has a newer timeline: PostgreSQL does not start.
 - One of them has more WAL of this member's own timeline: its disk is an old copy, and PostgreSQL does not start.
 - At a boot, the other hosts may still be off. The program waits until enough of them answer, see
   history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
 - Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
 
-A restore chooses its own history, so its timeline is not compared.
+A restore chooses its own history, so its timeline is not compared. Before a start of Patroni, only an old disk counts.
 """
 
 from __future__ import annotations
@@ -34,9 +34,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
+    diverged,
     history_facts,
     history_rules,
     received_wal,
+    restore,
 )
 
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
@@ -57,6 +59,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     # TCP repeats a lost first packet after a second, and a busy primary may need as long.
     parser.add_argument("--timeout", type=float, default=3.0, help="seconds that each of them has")
     parser.add_argument("--patience", type=float, default=30.0, help="seconds at a boot to wait for all members")
+    parser.add_argument("--patroni", action="store_true", help="Patroni starts, and not PostgreSQL")
     parser.add_argument("--descriptor", default=DESCRIPTOR)
     parser.add_argument("--accepted", default=ACCEPTED)
     given = parser.parse_args(argv)
@@ -65,7 +68,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     if (Path(member["data_dir"]) / "standby.signal").exists() or returns():
         return 0
     try:
-        refused = refusal(member, given)
+        refused = refusal_of_patroni(member, given) if given.patroni else refusal(member, given)
     except ResilienceError as error:
         refused = error.as_result()["msg"]
     if refused:
@@ -82,8 +85,7 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
     """Why the member must not start as a primary; empty if it may."""
     restored = (Path(member["data_dir"]) / "recovery.signal").exists()
     control = None if restored else controldata_facts.read(member, run=run)
-    timeline = max(control.timeline, control.min_recovery_timeline) if control else 0
-    end = end_of_wal(member, timeline) if control else None
+    timeline, end = end_of_wal(member, control) if control else (0, 0)
     begin, told = time.monotonic(), False
     while True:
         with ThreadPoolExecutor(1) as pool:
@@ -94,7 +96,7 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
             return beside(member, primaries.result())
         if newer:
             return "" if is_accepted(Path(given.accepted)) else replaced(member, timeline, newer, given.accepted)
-        if end is not None and (further := history_rules.further(timeline, end, witnesses)):
+        if further := history_rules.further(timeline, end, witnesses):
             return "" if is_accepted(Path(given.accepted)) else outdated(member, end, further)
         if history_rules.have_spoken(witnesses, impatient=time.monotonic() - begin >= given.patience) or not booting():
             return ""
@@ -104,14 +106,28 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
         time.sleep(RETRY_SECONDS)
 
 
-def end_of_wal(member: Member, timeline: int) -> int | None:
-    """None if it is unknown. A full /tmp must not keep the only primary down."""
+def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
+    """Patroni lets a replaced leader follow its successor. Without one, it may promote an old disk."""
+    control = None if restore.Place.of(member).running() else controldata_facts.read(member, run=run)
+    if control is None or other_primaries(member, given.health_port, given.timeout):
+        return ""
+    timeline, end = end_of_wal(member, control)
+    witnesses = history_facts.witnesses(member, control, run)
+    further = history_rules.further(timeline, end, witnesses)
+    return outdated(member, end, further) if further and not is_accepted(Path(given.accepted)) else ""
+
+
+def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[int, int]:
+    """The timeline and the position. A full /tmp must not keep the only primary down: the last segment then counts."""
+    timeline = max(control.timeline, control.min_recovery_timeline)
     try:
         held = received_wal.on_disk(member, None, run=run)
+        if held["timeline"] == timeline and held["end_lsn"]:
+            return timeline, lsn_number(held["end_lsn"])
     except (OSError, ResilienceError) as error:
-        say(f"the end of this member's WAL is not compared, because it cannot be read: {error}")
-        return None
-    return lsn_number(held["end_lsn"]) if held["timeline"] == timeline and held["end_lsn"] else None
+        say(f"only whole segments of this member's WAL are compared, because its end cannot be read: {error}")
+    size, last = control.wal_segment_bytes, diverged.segments(member, control.checkpoint_lsn, run=run)
+    return timeline, max((diverged.start_of(one.name, size) for one in last), default=0) + size
 
 
 def outdated(member: Member, end: int, further: t.Sequence[history_rules.Witness]) -> str:

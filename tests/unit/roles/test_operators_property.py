@@ -72,6 +72,8 @@ NAMED = {
     "{{ __verification_library }}/restore_wal.py": "in the collection's directory",
     "{{ __postgresql_guard }}": "a drop-in with the collection's name",
     "{{ __postgresql_guard | dirname }}": "the directory of drop-ins",
+    "/etc/systemd/system/{{ resilience_patroni_unit }}.d/resilience.conf": "a drop-in with the collection's name",
+    "/etc/systemd/system/{{ resilience_patroni_unit }}.d": "the directory of drop-ins",
     "{{ __postgresql_main_file }}": "in the surveyed cluster",
     "{{ resilience_patroni_config }}": "only in an adopted cluster; the adoption has saved it",
     "{{ tls_directory }}": "created if it is missing",

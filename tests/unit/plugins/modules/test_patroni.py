@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import types
 import typing as t
@@ -118,6 +119,20 @@ def test_a_member_whose_host_is_the_cause_is_not_rebuilt(
     with pytest.raises(RefusedError, match="password authentication failed"):
         patroni.act({**given, "state": "reinitialized"}, False)
     assert api.changes == []
+
+
+@pytest.mark.parametrize(("timeline", "kept"), [(3, True), (None, True), (2, False)])
+def test_a_standby_with_other_wal_of_the_leaders_timeline_is_not_rebuilt(
+    given: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch, timeline: int | None, kept: bool
+) -> None:
+    journal = types.SimpleNamespace(stdout="ERROR:  requested starting point is ahead of the WAL flush position")
+    monkeypatch.setattr(patroni, "run", lambda *_given, **_more: journal)
+    known = [
+        {"name": "pg-a2", "role": "leader", "timeline": 3},
+        {"name": "pg-a1", "role": "replica", "timeline": timeline},
+    ]
+    with pytest.raises(RefusedError, match="old copy") if kept else contextlib.nullcontext():
+        patroni.demand_curable(patroni.armed.member(given["descriptor"]), known)
 
 
 def test_patronictl_gets_the_candidate(

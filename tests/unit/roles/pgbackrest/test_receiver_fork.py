@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import upstream
 from tests.unit.real_cluster import PROGRAMS
 from tests.unit.roles.pgbackrest.test_receive_wal import receive_wal
@@ -104,6 +105,16 @@ def same_wal(receiver: Receiver, server: Server) -> None:
     for name in own:
         if not name.endswith(".partial"):
             assert (receiver.directory / name).read_bytes() == (server.folder / "data/pg_wal" / name).read_bytes()
+
+
+def test_a_receiver_knows_where_its_wal_ends(lost: Server, receiver: Receiver) -> None:
+    assert receiver.program.end_of_wal() == {"system_id": None, "timeline": 0, "lsn": 0}
+    before = lsn_number(lost.sql("SELECT pg_current_wal_insert_lsn()"))
+    lost.write("the receiver has this", segments=0)
+    receiver.receive(lost)
+    end = receiver.program.end_of_wal()
+    assert before < end.pop("lsn") <= lsn_number(lost.sql("SELECT pg_current_wal_flush_lsn()"))
+    assert end == {"system_id": lost.sql("SELECT system_identifier FROM pg_control_system()"), "timeline": 1}
 
 
 @pytest.mark.parametrize(("ahead", "promotions"), [(0, 1), (1, 2), (20, 3)])

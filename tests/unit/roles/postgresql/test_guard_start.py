@@ -18,6 +18,7 @@ import time
 import types
 import typing as t
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -75,7 +76,9 @@ class Guard:
         self.folder, self.capsys, self.boots = folder, capsys, False
         #: For each round of questions, the timelines of two members and two repositories.
         self.rounds: list[tuple[int | None, ...]] = [(None, None, None, None)]
-        control = types.SimpleNamespace(timeline=8, min_recovery_timeline=9, system_id="77")
+        control = types.SimpleNamespace(
+            timeline=8, min_recovery_timeline=9, system_id="77", checkpoint_lsn="0/3000028", wal_segment_bytes=2**24
+        )
         monkeypatch.setattr(self.module.controldata_facts, "read", lambda *_given, **_more: control)
         monkeypatch.setattr(self.module.history_facts, "witnesses", self.witnesses)
         self.their_lsn, held = 0x3000100, {"timeline": 9, "end_lsn": "0/3000100"}
@@ -162,6 +165,34 @@ def test_a_replaced_primary_stays_down_while_its_successor_is_off(guard: Guard, 
 def test_a_primary_stays_down_if_others_have_more_wal_of_its_timeline(guard: Guard, known: t.Any, code: int) -> None:
     guard.rounds, guard.their_lsn = [known], 0x3000108
     assert guard.start()[0] == code
+
+
+@pytest.mark.parametrize(("their_lsn", "code"), [(0x4000000, 0), (0x4000008, 1)])
+def test_wal_that_cannot_be_read_is_compared_by_its_segments(
+    guard: Guard, monkeypatch: pytest.MonkeyPatch, their_lsn: int, code: int
+) -> None:
+    monkeypatch.setattr(guard.module.received_wal, "on_disk", mock.Mock(side_effect=OSError("No space left")))
+    monkeypatch.setattr(guard.module.diverged, "segments", mock.Mock(return_value=[Path(f"{9:08X}{3:016X}")]))
+    guard.rounds, guard.their_lsn = [(9, 9, 9, 9)], their_lsn
+    assert guard.start()[0] == code
+
+
+@pytest.mark.parametrize(
+    ("known", "primary", "running", "code"),
+    [
+        pytest.param((9, None, 0, 0), 503, None, 1, id="an old disk"),
+        pytest.param((9, None, 0, 0), 200, None, 0, id="an old disk follows another leader"),
+        pytest.param((9, None, 0, 0), 503, 4711, 0, id="a running leader has written since"),
+        pytest.param((10, None, 0, 0), 503, None, 0, id="a replaced leader"),
+        pytest.param((None, None, None, None), 503, None, 0, id="no answer"),
+    ],
+)
+def test_patroni_starts_unless_it_could_promote_an_old_disk(
+    guard: Guard, agent: t.Any, monkeypatch: pytest.MonkeyPatch, known: t.Any, primary: int, running: t.Any, code: int
+) -> None:
+    monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: running))
+    guard.boots, guard.rounds, guard.their_lsn = True, [known], 0x3000108
+    assert guard.start(agent(primary).port, "--patroni")[0] == code
 
 
 def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:

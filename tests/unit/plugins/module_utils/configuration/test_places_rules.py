@@ -24,6 +24,7 @@ PATHS = {
     "{{ __postgresql_config }}": MEMBER["config_dir"],
     "{{ __replication_config }}": MEMBER["config_dir"],
     "{{ __postgresql_guard }}": "/etc/systemd/system/postgresql@17-main.service.d/resilience.conf",
+    "{{ resilience_patroni_unit }}": "patroni.service",
     "{{ __pgbackrest_library }}": rules.PROGRAMS,
     "{{ __health_program }}": f"{rules.PROGRAMS}/health_agent",
 }

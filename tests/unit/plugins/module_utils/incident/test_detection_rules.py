@@ -501,6 +501,12 @@ def test_with_any_members_down_the_advised_command_needs_no_further_value(
     assert (detection_rules.next_playbook(found, seen), detection_rules.parameters(found[0], seen)) == (playbook, hosts)
 
 
+def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook]) -> None:
+    lab = Lab().stops("pg-a1", Standing.REFUSED, "Connection refused", "Connection refused").primary_lost()
+    seen = replace(lab.observed(), engine="patroni")
+    assert detection_rules.next_playbook(detection_rules.ranked(books, seen), seen) == "failover"
+
+
 def test_each_scenario_leads_to_its_runbook_unless_that_would_refuse_the_engine(books: list[Runbook]) -> None:
     for name, _way, lab in SCENARIOS:
         found = detection_rules.ranked(books, lab.observed())

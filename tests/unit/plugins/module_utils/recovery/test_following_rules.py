@@ -7,7 +7,10 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import obstacle
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import (
+    obstacle,
+    on_one_timeline,
+)
 
 REMOVED = "ERROR:  requested WAL segment 000000010000000000000005 has already been removed"
 LINK = "LOG:  record with incorrect prev-link 0/4000028 at 0/5000148"
@@ -29,4 +32,16 @@ STARTING = "FATAL:  the database system is starting up"
     ],
 )
 def test_only_a_cause_in_the_data_leads_to_a_restore(lines: list[str], reason: str, lasts: bool, of_data: bool) -> None:
-    assert obstacle("\n".join(lines)) == (reason, lasts, of_data)
+    assert obstacle("\n".join(lines))[:3] == (reason, lasts, of_data)
+
+
+@pytest.mark.parametrize(
+    ("lines", "restored"),
+    [
+        ([LINK, LINK], False),
+        (['LOG:  restored log file "000000010000000000000005" from archive', REMOVED], False),
+        (['LOG:  restored log file "000000010000000000000004" from archive', REMOVED], True),
+    ],
+)
+def test_on_its_primarys_timeline_a_standby_with_other_wal_is_kept(lines: list[str], restored: bool) -> None:
+    assert on_one_timeline(obstacle("\n".join(lines))).of_data == restored

@@ -65,6 +65,12 @@ def test_a_promotion_without_commits_and_a_silent_repository_stop_nothing() -> N
     assert problem(Witness("repository 2", REPOSITORY, None), blocked=True) == {}
 
 
+@pytest.mark.parametrize(("member", "receiver", "enough"), [(None, None, False), (9, None, True), (None, 9, True)])
+def test_the_archive_alone_does_not_know_the_newest_commits(member: t.Any, receiver: t.Any, enough: bool) -> None:
+    holders = [Witness("a", MEMBER, member), Witness("b", MEMBER, None), Witness("r", RECEIVER, receiver)]
+    assert have_spoken([*holders, ARCHIVED], impatient=True) == enough
+
+
 def test_a_single_member_waits_for_no_repository() -> None:
     assert have_spoken([Witness("repository 1", REPOSITORY, None)], impatient=False)
 
