@@ -49,7 +49,7 @@
 
     - name: Check that no restore is the cause of the outage
       ansible.builtin.include_tasks: tasks/unfinished_restore.yml
-      when: cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | length == 0
+      when: cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | length < 2
 
     # Later checks of the cluster do not wait for these members.
     - name: Store in a variable which members cannot follow a new primary

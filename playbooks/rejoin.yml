@@ -36,6 +36,19 @@
           {{ cluster.hazards | map(attribute='detail') | join('; ') }}
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
 
+    - name: Check that the primary does not come from an unfinished restore
+      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+      when: "'standby' not in cluster.members | map(attribute='standing')"
+
+    - name: Check that Patroni is not paused
+      fraiseql.resilience.require:
+        that: cluster.engine != 'patroni' or not cluster.patroni.paused
+        message: Patroni is paused, so it starts no member, and does not fail over. A person or a killed restore has paused it
+        next_step: resume Patroni, then run this command again
+        next_shell: patronictl --config-file {{ resilience_patroni_config | default('/etc/patroni/config.yml', true) }} resume
+        next_host: "{{ cluster.primary }}"
+        next_variables: {}
+
     - name: Check that the rejoin gives up no newer history
       ansible.builtin.include_tasks: tasks/history_checked.yml
 
@@ -80,21 +93,22 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   vars:
-    unit_name: "{{ resilience_patroni_unit | default('patroni.service') }}"
+    observed: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first] }}"
   tasks:
-    - name: Read the state of Patroni's unit on the primary
-      fraiseql.resilience.shell_info:
-        cmd: systemctl show --value --property=LoadState {{ unit_name | quote }}
-      register: patroni_unit
-
-    # Only a restore starts PostgreSQL while Patroni is masked.
     - name: Complete the handover of a killed restore to Patroni
-      ansible.builtin.include_tasks: tasks/engine_patroni/restored.yml
-      when: patroni_unit.stdout == 'masked'
+      when: not observed.cluster.patroni.seen and 'restored' in observed.fence_marks.results | default([]) | map(attribute='stdout', default='')
+      block:
+        - name: Create missing roles and set their current passwords
+          ansible.builtin.include_role:
+            name: fraiseql.resilience.postgresql
+            tasks_from: accounts.yml
+
+        - name: Start Patroni on the restored member
+          ansible.builtin.include_tasks: tasks/engine_patroni/restored.yml
 
     - name: Start Patroni on the primary
       ansible.builtin.systemd_service:
-        name: "{{ unit_name }}"
+        name: "{{ resilience_patroni_unit | default('patroni.service') }}"
         state: started
 
 - name: Rejoin the missing members

@@ -1,17 +1,23 @@
 ---
-# Included on the observer if no member answers. Needs: cluster.
+# Included on the observer if at most one member answers. Needs: cluster. Registers: fence_marks.
 #
-# A restore leaves its variables in the fence mark of the restored member, one on each line. It removes that mark when replay begins,
-# and unmasks Patroni only after replay.
+# A restore leaves its variables in the fence mark of the restored member, one on each line, until clients may commit there. After
+# that, and until Patroni takes over, only this member has a masked Patroni and no masked PostgreSQL.
 - name: unfinished_restore | Read whether a restore has stopped the members
   fraiseql.resilience.shell_info:
-    cmd: >-
-      if test -e {{ mark }}; then runuser -u postgres -- cat {{ mark }};
-      else systemctl show --value --property=LoadState {{ hostvars[item].resilience_patroni_unit | default('patroni.service') | quote }}; fi
+    cmd: |
+      cd /var/lib/fraiseql-resilience || exit 0
+      if test -e fenced; then
+        runuser -u postgres -- cat fenced
+      elif test -e restore.json && systemctl is-enabled {{ patroni | quote }} | grep -q masked &&
+        systemctl is-enabled {{ server }} | grep -qv masked; then
+        echo restored
+      fi
   vars:
-    mark: /var/lib/fraiseql-resilience/fenced
+    patroni: "{{ hostvars[item].resilience_patroni_unit | default('patroni.service') }}"
+    server: &server $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)
   delegate_to: "{{ item }}"
-  loop: "{{ cluster.members | selectattr('ssh_answers') | map(attribute='name') }}"
+  loop: "{{ [cluster.primary] if cluster.primary else cluster.members | selectattr('ssh_answers') | map(attribute='name') }}"
   ignore_unreachable: true
   register: fence_marks
 
@@ -27,14 +33,14 @@
     marks: "{{ fence_marks.results | default([]) | map(attribute='stdout', default='') | join('\n') }}"
     request: "{{ marks | regex_findall('^(resilience_(?:restore_[a-z_]+|lost_region))=(.*)$', multiline=true) }}"
 
-# Clients may have committed there since, so another restore to the same target could lose rows.
 - name: unfinished_restore | Check that no restored member has stopped before Patroni took it over
   fraiseql.resilience.require:
-    that: restored | length == 0 or cluster.engine != 'patroni'
+    that: restored | length == 0 or cluster.primary is not none or cluster.engine != 'patroni'
     message: A restore has replaced the data of {{ restored | join(', ') }}, and has ended before it started Patroni there
-    next_step: start PostgreSQL there, which completes its replay. Then run the playbook status
-    next_shell: systemctl start $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)
+    next_step: start PostgreSQL there, then run the playbook status
+    next_shell: systemctl start {{ server }}
     next_host: "{{ restored | join(',') }}"
     next_playbook: status
   vars:
-    restored: "{{ fence_marks.results | default([]) | selectattr('stdout', 'defined') | selectattr('stdout', '==', 'masked') | map(attribute='item') }}"
+    server: *server
+    restored: "{{ fence_marks.results | default([]) | selectattr('stdout', 'defined') | selectattr('stdout', '==', 'restored') | map(attribute='item') }}"

@@ -158,7 +158,8 @@ def demand_curable(member: dict[str, t.Any], known: list[dict[str, t.Any]]) -> N
     if found.lasts and not found.of_data:
         raise RefusedError(
             f"{member['name']} does not stream, and a rebuild would not help: {found.reason}",
-            next_step=f"correct this cause on {member['name']}, then run the playbook rejoin",
+            next_step=f"correct this cause, then run the playbook rejoin. If the data of {member['name']} are not"
+            f" needed, first stop Patroni there and move {member['data_dir']} away",
             next_playbook="detect",
         )
 

@@ -10,9 +10,10 @@ DOCUMENTATION = r"""
 module: recovery_end
 short_description: Start a restored member, and wait until recovery has reached its target
 description:
-  - Removes the fence from a restored member, starts its systemd unit, and waits until PostgreSQL has left recovery. A
-    server that answers queries may still be in recovery.
-  - Reads from the new timeline's history file where the recovery ended.
+  - Starts the systemd unit of a restored member, and waits until PostgreSQL has left recovery. A server that answers
+    queries may still be in recovery.
+  - Reads from the new timeline's history file where the recovery ended. Only then does it remove the member's fence, so
+    the gateway sends no client to a member that has missed its target.
   - If the server stops before that, the module fails at once with the last errors in the server's log.
   - If the WAL comes from a time at which a setting such as C(max_connections) was higher, the module replays it without
     hot standby, and restarts PostgreSQL afterwards.
@@ -113,7 +114,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, replay, server_log
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    fencing,
+    received_wal,
+    replay,
+    server_log,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import last_switch, reached
 
 
@@ -168,7 +174,10 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
     received_wal.forget_demand()
     forgotten = replay.forget_target(member, run=run)
     checkpoint = replay.with_hot_standby_again(member, timeout=timeout, run=run)
-    return {**result, "changed": started or bool(forgotten), "forgotten": forgotten, "checkpoint_lsn": checkpoint}
+    # Only now may clients commit: until here, the same restore can run again and loses none of their rows.
+    unfenced, _proof = fencing.undo_host(vars(member), check_mode=False, run=run)
+    changed = started or bool(forgotten) or unfenced
+    return {**result, "changed": changed, "forgotten": forgotten, "checkpoint_lsn": checkpoint}
 
 
 def main() -> None:

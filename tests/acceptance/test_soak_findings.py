@@ -16,6 +16,7 @@ from on_call import OnCall
 
 SECONDS = 300
 UNIT, DATA = "postgresql@17-main", "/var/lib/postgresql/17/main"
+FENCED = "/var/lib/fraiseql-resilience/fenced"
 STREAMING = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
 HOSTS = "SELECT split_part(current_setting('primary_conninfo'), ' ', 1)"
 
@@ -132,7 +133,7 @@ def test_pg_receivewal_keeps_a_primary_down_that_has_lost_its_last_writes(fresh_
     refusal = f"journalctl --unit={UNIT} | grep 'repo-a-receiver has it up to'"
     assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
     assert machines.primary() is None
-    machines.end_faults()
+    machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
@@ -150,7 +151,24 @@ def test_patroni_does_not_start_a_leader_that_has_lost_its_last_writes(fresh_pat
     machines.on("pg-a1")
     refusal = "journalctl --unit=patroni | grep 'repo-a-receiver has it up to'"
     assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
-    machines.end_faults()
+    machines.boot_all()
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
+def test_the_advice_resumes_a_paused_patroni(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
+    fresh_patroni_lab.said("pg-a1", "patronictl --config-file /etc/patroni/config.yml pause --wait")
+    follow_the_advice(fresh_patroni_lab, tmp_path)
+
+
+def test_the_advice_replaces_a_primary_that_is_back_as_a_standby(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    machines.copy_disk("pg-a2")
+    assert lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-a2").rc == 0
+    lab.sql("pg-a2", "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    machines.power_off("pg-a2")
+    machines.put_back_disk("pg-a2")
+    machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
@@ -165,7 +183,7 @@ def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_
     )
     machines.power_off("pg-a1")
     machines.on_disk("pg-a1", f"find {DATA} -mindepth 1 -delete")
-    machines.end_faults()
+    machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
@@ -173,10 +191,12 @@ def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_
 @pytest.mark.parametrize("reboot", [False, True])
 def test_the_advice_hands_a_killed_restore_to_patroni(fresh_patroni_lab: Lab, tmp_path: Path, reboot: bool) -> None:
     lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
-    kill_restore(lab, tmp_path, until=f"systemctl is-active {UNIT} && ! systemctl is-active patroni")
+    kill_restore(
+        lab, tmp_path, until=f"systemctl is-active {UNIT} && ! systemctl is-active patroni && ! test -e {FENCED}"
+    )
     if reboot:
         machines.power_off("pg-a1")
-        machines.end_faults()
+        machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
 
@@ -225,9 +245,10 @@ def kill_restore(lab: Lab, folder: Path, until: str) -> None:
         on_call.cancel()
 
 
-def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path) -> None:
+@pytest.mark.parametrize("moment", ["true", f"systemctl is-active {UNIT}"], ids=["stopped", "replaying"])
+def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path, moment: str) -> None:
     lab = fresh_lab
-    kill_restore(lab, tmp_path, until="grep -qs restore_target /var/lib/fraiseql-resilience/fenced")
+    kill_restore(lab, tmp_path, until=f"grep -qs restore_target {FENCED} && {moment}")
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
 

@@ -175,6 +175,9 @@ class Machines:
         self.thaw(*self.hosts)
         self.heal(*self.hosts)
         self.free(*self.hosts)
+        self.boot_all()
+
+    def boot_all(self) -> None:
         self.on(*self.hosts)
         for host in self.hosts:
             eventually(functools.partial(self.lab.answers, host), seconds=300)

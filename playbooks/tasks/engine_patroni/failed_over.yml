@@ -70,7 +70,7 @@
       Patroni promoted no member: {{ taken_over.hazards | map(attribute='detail') | join('; ') }}
     next_step: >-
       run patronictl list on a member, repair the members that it shows as failed, then run this command again: it continues from here.
-      Avoid patronictl failover: it can promote a member that lacks committed rows{{ restore if no_candidate else '' }}
+      Avoid patronictl failover: it can promote a member that lacks committed rows{{ or_restore if no_candidate else '' }}
     next_playbook: "{{ 'restore' if no_candidate else omit }}"
     next_variables: {}
     changed: true
@@ -79,5 +79,5 @@
     no_candidate: >-
       {{ taken_over.patroni.seen and taken_over.patroni.leader is none
          and taken_over.members | rejectattr('ssh_answers') | length == 0 and 'starting' not in taken_over.members | map(attribute='standing') }}
-    restore: >-
+    or_restore: >-
       . If the last leader has lost its data, restore the newest state with the command below. It refuses if a member has newer commits

@@ -48,6 +48,8 @@ _ALERT, _ENGINE = 2, 2
 _WITHOUT_PRIMARY = re.compile(r"two_primaries|no_primary|member_\w+|system_id_mismatch|patroni_\w+")
 #: Hazards that block commits.
 _STOPS = re.compile(r"two_primaries|no_primary|no_synchronous_standby|member_\w+")
+#: Hazards without a runbook that rejoin repairs, or for which it prints the command.
+_REJOIN_HELPS = re.compile(r"standby_not_streaming|patroni_(paused|no_leader|member_missing)")
 
 #: Parameters of runbooks that hold one host, and the kind of that host. Empty: any kind.
 _KIND_OF: t.Final = {"PRIMARY": PRIMARY, "MEMBER": MEMBER, "APPLICATION": APPLICATION, "HOST": ""}
@@ -174,11 +176,12 @@ def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
             return "runbook"
     if seen.needs_site:
         return "site"
-    hazards = {fact.name for fact in seen.facts if fact.source == "hazard"}
-    # With several suspects, or with Patroni, failover promotes no member. It reads the hosts, and says how to go on.
-    if "no_primary" in hazards and (seen.suspects or seen.engine == "patroni") and not seen.blind:
+    hazards = {fact.name: fact.status for fact in seen.facts if fact.source == "hazard"}
+    # With several suspects or none, or with Patroni, failover promotes no member. It says how to go on.
+    unclear = seen.suspects or hazards.get("no_primary") == "failed" or seen.engine == "patroni"
+    if "no_primary" in hazards and unclear and not seen.blind:
         return "failover"
-    return "rejoin" if "standby_not_streaming" in hazards else None
+    return "rejoin" if any(_REJOIN_HELPS.fullmatch(name) for name in hazards) else None
 
 
 # One sign -------------------------------------------------------------------------------------------------------------

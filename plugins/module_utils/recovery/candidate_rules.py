@@ -446,6 +446,11 @@ def _lost(members: list[Seen], lost: str | None) -> Seen:
     # A region whose hosts answer is not lost. Its members may have commits that no other region has.
     if stopped := _stopped(gone):
         advice = _start(stopped, otherwise=f"If none of them can start, {step}")
+    # The primary has come back as a standby, for example on an old copy of its disk.
+    elif not gone:
+        oldest = min(members, key=lambda one: (one["timeline"] or 0, lsn_number(one["written_lsn"] or "0/0")))["name"]
+        step += f". If that is unknown, name {oldest}, which has the least WAL"
+        advice = {"next_step": step, "next_variables": {"resilience_lost_primary": oldest}}
     # If every member is gone, no other region can take over.
     elif whole and len(gone) < len(members):
         step += f"; if all of region {min(regions)} is lost, add -e resilience_lost_region={min(regions)}"

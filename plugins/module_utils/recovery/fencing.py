@@ -174,10 +174,14 @@ def undo_host(member: t.Mapping[str, t.Any], *, check_mode: bool, run: Runner) -
     """Unmask the unit and remove the mark, so that the member can be started again."""
     changed = is_masked(member, run) or MARK.exists()
     if changed and not check_mode:
-        run(["systemctl", "unmask", member["unit"]], timeout=10)
-        run(["systemctl", "unmask", "--runtime", member["unit"]], timeout=10)
+        unmask(member["unit"], run)
         owned_files.remove(MARK)
     return changed, f"{member['name']} {'would not be' if changed and check_mode else 'is not'} fenced"
+
+
+def unmask(unit: str, run: Runner) -> None:
+    run(["systemctl", "unmask", unit], timeout=10)
+    run(["systemctl", "unmask", "--runtime", unit], timeout=10)
 
 
 def _mark() -> bool:

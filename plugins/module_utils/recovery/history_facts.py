@@ -76,13 +76,17 @@ def each_repository(ask: t.Callable[[int], T]) -> dict[int, T | None]:
         except ResilienceError:
             return None
 
+    numbers = _in_use()
+    with ThreadPoolExecutor(len(numbers) or 1) as pool:
+        return dict(zip(numbers, pool.map(answer, numbers), strict=True))
+
+
+def _in_use() -> list[int]:
     try:
         configuration = Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
     except FileNotFoundError:
-        return {}
-    numbers = [number for number in lost_repository.repositories(configuration) if serves(number)]
-    with ThreadPoolExecutor(len(numbers) or 1) as pool:
-        return dict(zip(numbers, pool.map(answer, numbers), strict=True))
+        return []
+    return [number for number in lost_repository.repositories(configuration) if serves(number)]
 
 
 def client_of(member: t.Mapping[str, t.Any], run: Runner) -> Client:
@@ -111,13 +115,13 @@ def witnesses(member: t.Mapping[str, t.Any], control: controldata_facts.ControlD
 
 def _receivers(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
     """pg_receivewal has no port. The pgBackRest server of its host returns its state file."""
-    if not (directory := member.get("receiver_directory")):
+    if not (directory := member.get("receiver_directory")) or 1 not in _in_use():
         return []
     name, get = member["receivers"][0], ("--repo=1", f"--repo1-path={directory}", "--raw", "repo-get", "receiver.json")
     try:
         wal = json.loads(client_of(member, run).call(*get).stdout)["wal"]
         timeline = int(wal["timeline"]) if wal["system_id"] == system_id else 0
-        return [Witness(name, RECEIVER, timeline, lsn=int(wal["lsn"]))]
+        return [Witness(name, RECEIVER, timeline, lsn=int(wal["lsn"]), origin=wal["origin"])]
     except (ResilienceError, LookupError, TypeError, ValueError):
         return [Witness(name, RECEIVER, None)]
 

@@ -21,6 +21,7 @@ class Witness(t.NamedTuple):
     ``timeline``: None if it gives no answer, 0 if it knows no timeline.
     ``commits``: transactions on that timeline that changed data; None if they cannot be counted.
     ``lsn``: it has WAL of that timeline up to this position, at least.
+    ``origin``: the member from which pg_receivewal has got that WAL.
     """
 
     name: str
@@ -28,6 +29,7 @@ class Witness(t.NamedTuple):
     timeline: int | None
     commits: int | None = None
     lsn: int = 0
+    origin: str | None = None
 
     def __str__(self) -> str:
         counted = f", with {self.commits} committed transactions" if self.commits else ""
@@ -41,6 +43,21 @@ def newer(timeline: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
 def further(timeline: int, end: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
     """A primary sends only WAL that it has flushed. So these witnesses prove that its disk has gone back in time."""
     return [one for one in witnesses if one.timeline == timeline and one.lsn > end]
+
+
+def lost_writes(name: str, timeline: int, end: int, witnesses: t.Sequence[Witness], *, standby: bool) -> list[Witness]:
+    """The witnesses with WAL that member ``name`` has written as primary, and no longer has.
+
+    An old disk may be from a time when the member was a standby. Then only pg_receivewal knows who wrote that WAL.
+    """
+    own = [one for one in witnesses if one.origin == name]
+    return [*newer(timeline, own), *further(timeline, end, own if standby else witnesses)]
+
+
+def knows_last_commits(witnesses: t.Sequence[Witness]) -> bool:
+    """Whether another member or pg_receivewal has answered, if there is one. A repository lacks the last commits."""
+    answers = [one.timeline is not None for one in witnesses if one.kind != REPOSITORY]
+    return any(answers) or not answers
 
 
 def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:

@@ -83,13 +83,14 @@ class Member:
 
 
 def start(member: Member, *, run: Runner) -> bool:
-    """Unfence the restored member, and ask systemd to start its unit. Returns False if the unit already runs.
+    """Unmask the restored member's unit, and ask systemd to start it. Returns False if the unit already runs.
 
     This does not wait: only :func:`await_end` can tell when a recovery has ended.
     """
     if is_started(member, run=run):
         return False
-    fencing.undo_host({"name": member.name, "unit": member.unit}, check_mode=False, run=run)
+    if fencing.is_masked(vars(member), run):
+        fencing.unmask(member.unit, run)
     run(["systemctl", "reset-failed", member.unit], timeout=10, check=False)
     run(["systemctl", "start", "--no-block", member.unit], timeout=10)
     return True

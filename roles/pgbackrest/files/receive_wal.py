@@ -107,6 +107,8 @@ class Receiver:
         #: Number of consecutive refused streams.
         self.refused = 0
         self.told: tuple[str, str | None] = ("", None)
+        #: The member that has sent the newest WAL. None after a restart of this program.
+        self.origin: str | None = None
         self.pool = concurrent.futures.ThreadPoolExecutor(max_workers=max(1, len(self.members)))
 
     def run_forever(self) -> t.NoReturn:
@@ -124,7 +126,7 @@ class Receiver:
         return primary
 
     def end_of_wal(self) -> dict[str, t.Any] | None:
-        """Return the cluster, the timeline and a position within the last complete record; None if they are unknown."""
+        """Return the cluster, timeline and sender of the last complete record, and a position within it; or None."""
         source = received_wal.Source(self.settings["name"], self.directory, str(Path(self.program).parent))
         try:
             newest = received_wal.newest_segments(source)
@@ -133,7 +135,8 @@ class Receiver:
         except (OSError, ResilienceError) as error:
             print(f"the end of the WAL cannot be read: {error}", flush=True)
             return None
-        return {"system_id": system_id, "timeline": newest[0].timeline if newest else 0, "lsn": last + 1 if last else 0}
+        timeline, lsn = newest[0].timeline if newest else 0, last + 1 if last else 0
+        return {"system_id": system_id, "timeline": timeline, "lsn": lsn, "origin": self.origin}
 
     def primary(self) -> dict[str, t.Any] | None:
         """Return the member whose health agent reports a primary; None if there is no such member, or more than one."""
@@ -177,6 +180,7 @@ class Receiver:
         print(f"stream from {primary['name']} ended with exit code {code}: {complaint}", flush=True)
         # A slow host may need longer than REFUSED_WITHIN to hear that the primary refuses the stream.
         refused = self.last_write(answer.segment_bytes) <= written or REMOVED.search(complaint)
+        self.origin = self.origin if refused else primary["name"]
         if code > 0 and (refused or time.monotonic() - begin < REFUSED_WITHIN):
             try:
                 self.mend(answer, slot, complaint)

@@ -65,7 +65,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     given = parser.parse_args(argv)
     with open(given.descriptor, encoding="utf-8") as file:
         member = json.load(file)
-    if (Path(member["data_dir"]) / "standby.signal").exists() or returns():
+    if not given.patroni and (is_standby(member) or returns()):
         return 0
     try:
         refused = refusal_of_patroni(member, given) if given.patroni else refusal(member, given)
@@ -74,6 +74,10 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     if refused:
         say(refused)
     return 1 if refused else 0
+
+
+def is_standby(member: Member) -> bool:
+    return (Path(member["data_dir"]) / "standby.signal").exists()
 
 
 def returns() -> bool:
@@ -107,14 +111,22 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
 
 
 def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
-    """Patroni lets a replaced leader follow its successor. Without one, it may promote an old disk."""
+    """Patroni lets a replaced leader follow its successor. Without a successor, it may promote an old disk."""
     control = None if restore.Place.of(member).running() else controldata_facts.read(member, run=run)
-    if control is None or other_primaries(member, given.health_port, given.timeout):
+    if control is None:
         return ""
-    timeline, end = end_of_wal(member, control)
-    witnesses = history_facts.witnesses(member, control, run)
-    further = history_rules.further(timeline, end, witnesses)
-    return outdated(member, end, further) if further and not is_accepted(Path(given.accepted)) else ""
+    (timeline, end), standby, told = end_of_wal(member, control), is_standby(member), False
+    while not other_primaries(member, given.health_port, given.timeout):
+        witnesses = history_facts.witnesses(member, control, run)
+        if lost := history_rules.lost_writes(member["name"], timeline, end, witnesses, standby=standby):
+            return "" if is_accepted(Path(given.accepted)) else outdated(member, end, lost)
+        if standby or history_rules.knows_last_commits(witnesses) or not booting():
+            break
+        if not told:
+            say(waiting(member, witnesses))
+            told = True
+        time.sleep(RETRY_SECONDS)
+    return ""
 
 
 def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[int, int]:
@@ -159,7 +171,7 @@ def replaced(member: Member, timeline: int, newer: t.Sequence[history_rules.Witn
 def waiting(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> str:
     silent = ", ".join(one.name for one in witnesses if one.timeline is None)
     return (
-        f"{member['name']} waits for an answer of {silent}, because another member may have replaced it as primary."
+        f"{member['name']} waits for an answer of {silent}, because they may have newer commits."
         f" To start without an answer, run: systemctl stop {member['unit']}; systemctl is-system-running --wait;"
         f" systemctl start {member['unit']}"
     )

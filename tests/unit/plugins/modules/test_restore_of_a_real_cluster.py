@@ -113,7 +113,8 @@ def site(monkeypatch: pytest.MonkeyPatch) -> t.Iterator[Site]:
         monkeypatch.setattr(restore, "STANDBYS_RESTORE_WAL", f"{program} --stanza={real.STANZA} --lenient")
         monkeypatch.setattr(restore, "STATE", cluster.folder / "state/restore.json")
         monkeypatch.setattr(received_wal, "DELIVERED", cluster.folder / "state/received")
-        monkeypatch.setattr(replay.fencing, "undo_host", lambda *_given, **_more: None)
+        monkeypatch.setattr(replay.fencing, "undo_host", lambda *_given, **_more: (False, ""))
+        monkeypatch.setattr(replay.fencing, "is_masked", lambda *_given: False)
         monkeypatch.setattr(recovery_end, "run", made.run)
         yield made
 

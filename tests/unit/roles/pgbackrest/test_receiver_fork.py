@@ -108,13 +108,14 @@ def same_wal(receiver: Receiver, server: Server) -> None:
 
 
 def test_a_receiver_knows_where_its_wal_ends(lost: Server, receiver: Receiver) -> None:
-    assert receiver.program.end_of_wal() == {"system_id": None, "timeline": 0, "lsn": 0}
+    assert receiver.program.end_of_wal() == {"system_id": None, "timeline": 0, "lsn": 0, "origin": None}
     before = lsn_number(lost.sql("SELECT pg_current_wal_insert_lsn()"))
     lost.write("the receiver has this", segments=0)
     receiver.receive(lost)
     end = receiver.program.end_of_wal()
     assert before < end.pop("lsn") <= lsn_number(lost.sql("SELECT pg_current_wal_flush_lsn()"))
-    assert end == {"system_id": lost.sql("SELECT system_identifier FROM pg_control_system()"), "timeline": 1}
+    system_id = lost.sql("SELECT system_identifier FROM pg_control_system()")
+    assert end == {"system_id": system_id, "timeline": 1, "origin": lost.member["name"]}
 
 
 @pytest.mark.parametrize(("ahead", "promotions"), [(0, 1), (1, 2), (20, 3)])

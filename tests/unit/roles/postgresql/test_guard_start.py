@@ -184,7 +184,6 @@ def test_wal_that_cannot_be_read_is_compared_by_its_segments(
         pytest.param((9, None, 0, 0), 200, None, 0, id="an old disk follows another leader"),
         pytest.param((9, None, 0, 0), 503, 4711, 0, id="a running leader has written since"),
         pytest.param((10, None, 0, 0), 503, None, 0, id="a replaced leader"),
-        pytest.param((None, None, None, None), 503, None, 0, id="no answer"),
     ],
 )
 def test_patroni_starts_unless_it_could_promote_an_old_disk(
@@ -193,6 +192,16 @@ def test_patroni_starts_unless_it_could_promote_an_old_disk(
     monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: running))
     guard.boots, guard.rounds, guard.their_lsn = True, [known], 0x3000108
     assert guard.start(agent(primary).port, "--patroni")[0] == code
+
+
+@pytest.mark.parametrize(("standby", "code", "unasked"), [(False, 1, 0), (True, 0, 2)])
+def test_at_a_boot_only_a_former_leader_waits_for_an_answer(
+    guard: Guard, monkeypatch: pytest.MonkeyPatch, standby: bool, code: int, unasked: int
+) -> None:
+    monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: None))
+    (guard.folder / ("standby.signal" if standby else "none")).touch()
+    guard.boots, guard.their_lsn, guard.rounds = True, 0x3000108, [(None, None, 0, 0)] * 2 + [(9, None, 0, 0)]
+    assert (guard.start(1, "--patroni")[0], len(guard.rounds)) == (code, unasked)
 
 
 def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:

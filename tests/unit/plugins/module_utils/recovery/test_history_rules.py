@@ -19,6 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.histo
     REPOSITORY,
     Witness,
     have_spoken,
+    lost_writes,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import TimelineSwitch
@@ -69,6 +70,13 @@ def test_a_promotion_without_commits_and_a_silent_repository_stop_nothing() -> N
 def test_the_archive_alone_does_not_know_the_newest_commits(member: t.Any, receiver: t.Any, enough: bool) -> None:
     holders = [Witness("a", MEMBER, member), Witness("b", MEMBER, None), Witness("r", RECEIVER, receiver)]
     assert have_spoken([*holders, ARCHIVED], impatient=True) == enough
+
+
+@pytest.mark.parametrize(("timeline", "lsn"), [(9, 101), (10, 1)])
+@pytest.mark.parametrize(("origin", "lost"), [("pg-a2", True), ("pg-a1", False), (None, False)])
+def test_a_standby_has_lost_only_wal_that_it_has_sent(timeline: int, lsn: int, origin: str | None, lost: bool) -> None:
+    receiver = Witness("r", RECEIVER, timeline, lsn=lsn, origin=origin)
+    assert lost_writes("pg-a2", 9, 100, [receiver, ARCHIVED], standby=True) == [receiver] * lost
 
 
 def test_a_single_member_waits_for_no_repository() -> None:
