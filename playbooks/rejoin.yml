@@ -38,7 +38,6 @@
 
     - name: Check that the primary does not come from an unfinished restore
       ansible.builtin.include_tasks: tasks/unfinished_restore.yml
-      when: "'standby' not in cluster.members | map(attribute='standing')"
 
     - name: Check that Patroni is not paused
       fraiseql.resilience.require:

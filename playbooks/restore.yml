@@ -228,7 +228,9 @@
                 content: "{{ (asked | map('join', '=') | join('\n') if item == restore.member else '') | b64encode }}"
           vars:
             names: "{{ query('ansible.builtin.varnames', '^resilience_(restore_|lost_region$)') }}"
-            asked: "{{ names | zip(query('ansible.builtin.vars', *names)) | rejectattr('1', 'none') + [['resilience_restore_member', item]] }}"
+            # The restored member may begin a new timeline before the next run.
+            chosen: [[resilience_restore_member, "{{ item }}"], [resilience_restore_timeline, "{{ window.target.timeline }}"]]
+            asked: "{{ names | zip(query('ansible.builtin.vars', *names)) | rejectattr('1', 'none') + chosen }}"
           delegate_to: "{{ item }}"
           loop: "{{ restore.members }}"
           register: marked

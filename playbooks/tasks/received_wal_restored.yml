@@ -19,6 +19,7 @@
         state: delivered
         packed: "{{ received.packed | default('') }}"
         require_lsn: "{{ received.require_lsn | default(omit) }}"
+        timeline: "{{ window.target.timeline }}"
       delegate_to: "{{ restore.member }}"
       register: delivered
       no_log: true

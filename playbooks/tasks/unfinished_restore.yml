@@ -1,25 +1,32 @@
 ---
-# Included on the observer if at most one member answers. Needs: cluster. Registers: fence_marks.
+# Included on the observer before a recovery. Needs: cluster. Registers: fence_marks.
 #
 # A restore leaves its variables in the fence mark of the restored member, one on each line, until clients may commit there. After
 # that, and until Patroni takes over, only this member has a masked Patroni and no masked PostgreSQL.
-- name: unfinished_restore | Read whether a restore has stopped the members
-  fraiseql.resilience.shell_info:
-    cmd: |
-      cd /var/lib/fraiseql-resilience || exit 0
-      if test -e fenced; then
-        runuser -u postgres -- cat fenced
-      elif test -e restore.json && systemctl is-enabled {{ patroni | quote }} | grep -q masked &&
-        systemctl is-enabled {{ server }} | grep -qv masked; then
-        echo restored
-      fi
-  vars:
-    patroni: "{{ hostvars[item].resilience_patroni_unit | default('patroni.service') }}"
-    server: &server $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)
-  delegate_to: "{{ item }}"
-  loop: "{{ [cluster.primary] if cluster.primary else cluster.members | selectattr('ssh_answers') | map(attribute='name') }}"
-  ignore_unreachable: true
-  register: fence_marks
+- name: unfinished_restore | Read the fence marks, or report why not
+  block:
+    - name: unfinished_restore | Read whether a restore has stopped the members
+      fraiseql.resilience.shell_info:
+        cmd: |
+          cd /var/lib/fraiseql-resilience || exit 0
+          if test -e fenced; then
+            runuser -u postgres -- cat fenced
+          elif test -e restore.json && systemctl is-enabled {{ patroni | quote }} | grep -q masked &&
+            systemctl is-enabled {{ server }} | grep -qv masked; then
+            echo restored
+          fi
+      vars:
+        patroni: "{{ hostvars[item].resilience_patroni_unit | default('patroni.service') }}"
+        server: &server $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)
+      delegate_to: "{{ item }}"
+      loop: "{{ [cluster.primary] if cluster.primary else cluster.members | selectattr('ssh_answers') | map(attribute='name') }}"
+      ignore_unreachable: true
+      register: fence_marks
+  rescue:
+    # The broken disk of a lost primary must not stop its failover.
+    - name: unfinished_restore | Report why a fence mark cannot be read
+      ansible.builtin.debug:
+        msg: "{{ fence_marks.results | default([fence_marks]) | select('failed') | map(attribute='msg', default='') }}"
 
 - name: unfinished_restore | Check that no restore is unfinished
   fraiseql.resilience.require:

@@ -48,7 +48,7 @@ options:
     default: receiver
     choices: [receiver, standby]
   timeline:
-    description: Number of the candidate's timeline, for V(measured) and V(taken).
+    description: Number of the candidate's timeline, for V(measured), V(taken) and V(delivered).
     type: int
   lsn:
     description:
@@ -198,7 +198,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         lsn = given["require_lsn"] and checked_lsn(given["require_lsn"])
         laid = received_wal.deliver(member, received_wal.unpacked(given["packed"]), check_mode=check_mode)
         before = received_wal.demanded()
-        require_lsn = received_wal.demand(lsn or None, member["os_user"], check_mode=check_mode)
+        require_lsn = received_wal.demand(lsn or None, given["timeline"], member["os_user"], check_mode=check_mode)
         return {"changed": bool(laid) or require_lsn != before, "segments": laid, "require_lsn": require_lsn}
     if given["state"] == "held":
         member = armed.member(given["descriptor"] or armed.MEMBER)

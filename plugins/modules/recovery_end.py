@@ -120,7 +120,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     replay,
     server_log,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import last_switch, reached
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
+    last_switch,
+    parse_history,
+    reached,
+)
 
 
 def read_member(path: str) -> replay.Member:
@@ -159,9 +163,14 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
         "low_setting": low_setting,
     }
     # Each recovery begins a new timeline, so a member on timeline 1 had none.
-    switch = last_switch(replay.read_history(member, timeline)) if timeline > 1 else None
-    if switch is not None:
-        result["ended_at"] = dataclasses.asdict(switch)
+    switch = None
+    if timeline > 1:
+        history = replay.read_history(member, timeline)
+        result["ended_at"] = dataclasses.asdict(switch := last_switch(history))
+        # An earlier run may have left the target's timeline too soon, and this run has followed its new timeline.
+        if target_lsn is not None and target_lsn == received_wal.demanded():
+            wanted = received_wal.demanded_timeline()
+            switch = next((one for one in parse_history(history) if one.parent == wanted), switch)
     if target_lsn is not None and (switch is None or not reached(switch, target_lsn=target_lsn)):
         where = "on timeline 1" if switch is None else f"at {switch.lsn} ({switch.reason})"
         raise UnknownError(

@@ -18,6 +18,7 @@ SECONDS = 300
 UNIT, DATA = "postgresql@17-main", "/var/lib/postgresql/17/main"
 FENCED = "/var/lib/fraiseql-resilience/fenced"
 STREAMING = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'"
+RECEIVED = f"{STREAMING} AND application_name = 'repo-a-receiver' AND flush_lsn >= pg_current_wal_flush_lsn()"
 HOSTS = "SELECT split_part(current_setting('primary_conninfo'), ' ', 1)"
 
 
@@ -106,14 +107,19 @@ def put_back_old_data(lab: Lab) -> None:
     lab.said("pg-a1", f"{stop} && rm -r {DATA} && mv {DATA}.old {DATA}")
 
 
-def lose_last_writes(lab: Lab) -> None:
-    """Switch all members off. pg-a1 then lacks the table ``later``, which no repository has."""
-    machines = Machines(lab)
-    lab.said("pg-a1", "pkill -STOP -f '^postgres: .*archiver'")
-    machines.copy_disk("pg-a1")
-    lab.sql("pg-a1", "CREATE TABLE later AS SELECT generate_series(1, 500)")
+def boot_without_last_writes(lab: Lab) -> bool:
+    """Boot only the primary, without the table ``later``, which no repository has. Returns whether it is refused."""
+    machines, primary = Machines(lab), lab.primary
+    lab.said(primary, "pkill -STOP -f '^postgres: .*archiver'")
+    machines.copy_disk(primary)
+    lab.sql(primary, "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    assert eventually(lambda: lab.sql(primary, RECEIVED), seconds=SECONDS)
     machines.power_off(*lab.members)
-    machines.put_back_disk("pg-a1")
+    machines.put_back_disk(primary)
+    machines.on(primary)
+    refusal = "journalctl | grep 'repo-a-receiver has it up to'"
+    eventually(lambda: machines.said(primary, refusal, user="root") or machines.roles()[primary], seconds=SECONDS)
+    return machines.roles()[primary] is None
 
 
 def test_a_primary_on_an_old_copy_of_its_disk_loses_no_row(fresh_lab: Lab, tmp_path: Path) -> None:
@@ -126,14 +132,13 @@ def test_a_primary_on_an_old_copy_of_its_disk_loses_no_row(fresh_lab: Lab, tmp_p
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
 
-def test_pg_receivewal_keeps_a_primary_down_that_has_lost_its_last_writes(fresh_lab: Lab, tmp_path: Path) -> None:
-    lab, machines = fresh_lab, Machines(fresh_lab)
-    lose_last_writes(lab)
-    machines.on("pg-a1")
-    refusal = f"journalctl --unit={UNIT} | grep 'repo-a-receiver has it up to'"
-    assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
-    assert machines.primary() is None
-    machines.boot_all()
+@pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
+def test_pg_receivewal_keeps_a_primary_down_that_has_lost_its_last_writes(
+    request: pytest.FixtureRequest, tmp_path: Path, fixture: str
+) -> None:
+    lab = request.getfixturevalue(fixture)
+    assert boot_without_last_writes(lab)
+    Machines(lab).boot_all()
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
@@ -143,17 +148,6 @@ def test_a_primary_with_all_its_wal_boots_without_its_standbys(fresh_lab: Lab) -
     machines.power_off(*fresh_lab.members)
     machines.on("pg-a1")
     assert eventually(machines.primary, seconds=SECONDS)
-
-
-def test_patroni_does_not_start_a_leader_that_has_lost_its_last_writes(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
-    lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
-    lose_last_writes(lab)
-    machines.on("pg-a1")
-    refusal = "journalctl --unit=patroni | grep 'repo-a-receiver has it up to'"
-    assert eventually(lambda: machines.said("pg-a1", refusal, user="root"), seconds=SECONDS)
-    machines.boot_all()
-    follow_the_advice(lab, tmp_path)
-    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
 
 def test_the_advice_resumes_a_paused_patroni(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
@@ -175,14 +169,14 @@ def test_the_advice_replaces_a_primary_that_is_back_as_a_standby(fresh_lab: Lab,
 
 def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
     lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
-    machines.power_off("pg-a2")
-    assert eventually(lambda: not lab.sql("pg-a1", f"{STREAMING} AND sync_state = 'sync'"), seconds=SECONDS)
-    lab.sql("pg-a1", "CREATE TABLE later AS SELECT generate_series(1, 500)")
-    assert eventually(
-        lambda: lab.value("pg-a1", "SELECT current_setting('synchronous_standby_names') = ''") == "t", seconds=SECONDS
-    )
-    machines.power_off("pg-a1")
-    machines.on_disk("pg-a1", f"find {DATA} -mindepth 1 -delete")
+    leader = lab.primary
+    machines.power_off(*{"pg-a1", "pg-a2"} - {leader})
+    alone = "SELECT 1 WHERE current_setting('synchronous_standby_names') = ''"
+    assert eventually(lambda: lab.sql(leader, alone), seconds=SECONDS)
+    lab.sql(leader, "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    assert eventually(lambda: lab.sql(leader, RECEIVED), seconds=SECONDS)
+    machines.power_off(leader)
+    machines.on_disk(leader, f"find {DATA} -mindepth 1 -delete")
     machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
@@ -195,7 +189,7 @@ def test_the_advice_hands_a_killed_restore_to_patroni(fresh_patroni_lab: Lab, tm
         lab, tmp_path, until=f"systemctl is-active {UNIT} && ! systemctl is-active patroni && ! test -e {FENCED}"
     )
     if reboot:
-        machines.power_off("pg-a1")
+        machines.power_off(lab.primary)
         machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
@@ -235,13 +229,14 @@ def test_the_advice_brings_several_crashed_members_back(fresh_lab: Lab, tmp_path
 
 
 def kill_restore(lab: Lab, folder: Path, until: str) -> None:
-    """Kill a restore to the time before the table ``later``, as soon as the command ``until`` succeeds on pg-a1."""
-    target = lab.value("pg-a1", "SELECT pg_create_restore_point('before')")
-    lab.sql("pg-a1", "CREATE TABLE later ()")
+    """Kill a restore to the time before the table ``later``, as soon as the command ``until`` succeeds."""
+    primary = lab.primary
+    target = lab.value(primary, "SELECT pg_create_restore_point('before')")
+    lab.sql(primary, "CREATE TABLE later ()")
     on_call = OnCall(Machines(lab), folder, print)
     with ThreadPoolExecutor() as pool:
         pool.submit(on_call.run, on_call.command("restore", restore_type="lsn", restore_target=target))
-        lab.said("pg-a1", f"timeout {SECONDS} sh -c 'until {until}; do sleep 0.1; done'")
+        lab.said(primary, f"timeout {SECONDS} sh -c 'until {until}; do sleep 0.1; done'")
         on_call.cancel()
 
 

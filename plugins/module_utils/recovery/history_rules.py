@@ -54,12 +54,6 @@ def lost_writes(name: str, timeline: int, end: int, witnesses: t.Sequence[Witnes
     return [*newer(timeline, own), *further(timeline, end, own if standby else witnesses)]
 
 
-def knows_last_commits(witnesses: t.Sequence[Witness]) -> bool:
-    """Whether another member or pg_receivewal has answered, if there is one. A repository lacks the last commits."""
-    answers = [one.timeline is not None for one in witnesses if one.kind != REPOSITORY]
-    return any(answers) or not answers
-
-
 def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
     """Whether enough witnesses have answered for the start of a primary.
 
@@ -71,6 +65,15 @@ def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
         [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY, RECEIVER)
     )
     return all(members) or (impatient and bool(repositories) and all(repositories) and (any(members) or all(receivers)))
+
+
+def patroni_may_decide(timeline: int, witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
+    """Whether enough witnesses have answered for Patroni's start on a former leader.
+
+    etcd knows whether the leader was replaced. So one host that has the last commits is enough.
+    """
+    holds_commits = any(one.timeline is not None for one in witnesses if one.kind != REPOSITORY)
+    return holds_commits or bool(newer(timeline, witnesses)) or have_spoken(witnesses, impatient=impatient)
 
 
 def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[str]) -> list[Witness]:

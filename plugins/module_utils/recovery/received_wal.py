@@ -300,13 +300,13 @@ def deliver(member: t.Mapping[str, t.Any], pieces: t.Sequence[t.Mapping[str, t.A
     return changed
 
 
-def demand(lsn: str | None, owner: str, *, check_mode: bool) -> str | None:
+def demand(lsn: str | None, timeline: int | None, owner: str, *, check_mode: bool) -> str | None:
     """Record the LSN that recovery on this member must reach. A higher one of an earlier run stays. Returns the LSN."""
     before = demanded()
     if lsn is None or (before is not None and lsn_number(before) >= lsn_number(lsn)):
         return before
     if not check_mode:
-        _write(DELIVERED / REQUIRED, json.dumps({"require_lsn": lsn}).encode(), owner)
+        _write(DELIVERED / REQUIRED, json.dumps({"require_lsn": lsn, "timeline": timeline}).encode(), owner)
     return lsn
 
 
@@ -327,6 +327,11 @@ def demanded() -> str | None:
             f""" to {place} in the form {{"require_lsn": "0/5000149"}}, then run this command again""",
             next_variables={},
         ) from error
+
+
+def demanded_timeline() -> int | None:
+    """The timeline of that LSN, if it is known. A later timeline passes the same LSN without those commits."""
+    return json.loads(owned_files.read(DELIVERED / REQUIRED) or "{}").get("timeline") if demanded() else None
 
 
 def forget_demand() -> None:

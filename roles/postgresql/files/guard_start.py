@@ -71,6 +71,8 @@ def main(argv: t.Sequence[str] | None = None) -> int:
         refused = refusal_of_patroni(member, given) if given.patroni else refusal(member, given)
     except ResilienceError as error:
         refused = error.as_result()["msg"]
+    except OSError as error:
+        refused = f"the data of {member['name']} cannot be read: {error}. Next: run the playbook status"
     if refused:
         say(refused)
     return 1 if refused else 0
@@ -112,15 +114,17 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
 
 def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
     """Patroni lets a replaced leader follow its successor. Without a successor, it may promote an old disk."""
-    control = None if restore.Place.of(member).running() else controldata_facts.read(member, run=run)
-    if control is None:
-        return ""
-    (timeline, end), standby, told = end_of_wal(member, control), is_standby(member), False
-    while not other_primaries(member, given.health_port, given.timeout):
-        witnesses = history_facts.witnesses(member, control, run)
-        if lost := history_rules.lost_writes(member["name"], timeline, end, witnesses, standby=standby):
+    begin, told = time.monotonic(), False
+    while not (restore.Place.of(member).running() or other_primaries(member, given.health_port, given.timeout)):
+        if (control := controldata_facts.read(member, run=run)) is None:
+            break
+        (timeline, end), witnesses = end_of_wal(member, control), history_facts.witnesses(member, control, run)
+        if lost := history_rules.lost_writes(member["name"], timeline, end, witnesses, standby=is_standby(member)):
             return "" if is_accepted(Path(given.accepted)) else outdated(member, end, lost)
-        if standby or history_rules.knows_last_commits(witnesses) or not booting():
+        impatient = time.monotonic() - begin >= given.patience
+        if is_standby(member) or history_rules.patroni_may_decide(timeline, witnesses, impatient=impatient):
+            break
+        if not booting():
             break
         if not told:
             say(waiting(member, witnesses))

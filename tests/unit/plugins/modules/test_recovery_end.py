@@ -9,6 +9,7 @@ import contextlib
 import json
 import typing as t
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
@@ -36,7 +37,13 @@ def member(tmp_path: Path) -> replay.Member:
 
 
 @pytest.fixture
-def ended(monkeypatch: pytest.MonkeyPatch) -> t.Callable[..., None]:
+def unfenced(monkeypatch: pytest.MonkeyPatch) -> mock.Mock:
+    monkeypatch.setattr(recovery_end.fencing, "undo_host", undo := mock.Mock(return_value=(False, "")))
+    return undo
+
+
+@pytest.fixture
+def ended(monkeypatch: pytest.MonkeyPatch, unfenced: mock.Mock) -> t.Callable[..., None]:
     def on(timeline: int, *, started: bool = True) -> None:
         monkeypatch.setattr(replay, "recover", lambda _member, timeout, run: (started, None))
         monkeypatch.setattr(replay, "last_commit", lambda _member, run: None)
@@ -74,6 +81,18 @@ def test_the_required_position_is_removed_after_it_was_reached(
     with contextlib.suppress(UnknownError):
         recovery_end.end_recovery(member, target, 1)
     assert required.exists() is not forgotten
+
+
+@pytest.mark.parametrize(("required_lsn", "reached"), [("0/5000148", True), ("0/5000149", False)])
+def test_a_later_timeline_does_not_reach_a_position_that_an_earlier_run_has_missed(
+    member: replay.Member, ended: t.Any, unfenced: mock.Mock, required: Path, required_lsn: str, reached: bool
+) -> None:
+    ended(3)
+    required.write_text(json.dumps({"require_lsn": required_lsn, "timeline": 1}))
+    history = "1\t0/5000148\tno recovery target specified\n2\t0/7000000\tno recovery target specified\n"
+    with mock.patch.object(replay, "read_history", return_value=history), contextlib.suppress(UnknownError):
+        recovery_end.end_recovery(member, required_lsn, 1)
+    assert unfenced.called is reached
 
 
 def test_the_end_is_returned_with_its_proof(member: replay.Member, ended: t.Callable[..., None]) -> None:

@@ -204,6 +204,15 @@ def test_at_a_boot_only_a_former_leader_waits_for_an_answer(
     assert (guard.start(1, "--patroni")[0], len(guard.rounds)) == (code, unasked)
 
 
+@pytest.mark.parametrize(("known", "patience"), [((None, None, 10, None), 600), ((None, None, 9, 9), 0)])
+def test_two_former_leaders_do_not_wait_for_each_other(
+    guard: Guard, monkeypatch: pytest.MonkeyPatch, known: t.Any, patience: int
+) -> None:
+    monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: None))
+    guard.boots, guard.rounds = True, [known]
+    assert guard.start(1, "--patroni", f"--patience={patience}") == (0, "")
+
+
 def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:
     guard.rounds = [(9, 9, 10, 10)] * 2
     (guard.folder / "accepted").write_text("a promotion by mistake\n", encoding="utf-8")
