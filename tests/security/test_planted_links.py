@@ -134,7 +134,7 @@ def delivered(host: Host) -> None:
     received_wal.deliver(
         host.member, [{"segment": SEGMENT, "offset": 0, "size": 16, "data": data}], check_mode=False
     )  # fmt: skip
-    received_wal.demand("0/1000000", "postgres", check_mode=False)
+    received_wal.demand("0/1000000", 1, "postgres", check_mode=False)
 
 
 def set_aside(host: Host) -> None:

@@ -314,7 +314,7 @@ def test_check_mode_delivers_nothing(site: Site) -> None:
     piece["data"] = received_wal.base64.b64encode(received_wal.zlib.compress(wal(1))).decode()
     member = {"name": "pg-a2", "data_dir": str(site.data), "os_user": ME}
     assert received_wal.deliver(member, [piece], check_mode=True) == ["000000030000000000000003"]
-    assert received_wal.demand("0/30378", ME, check_mode=True) == "0/30378"
+    assert received_wal.demand("0/30378", 3, ME, check_mode=True) == "0/30378"
     assert not received_wal.DELIVERED.exists()
 
 
