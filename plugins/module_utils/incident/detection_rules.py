@@ -44,8 +44,8 @@ APART = 1.0
 _UNSEEN, _UNEXPLAINED = 0.5, 0.25
 #: Weight of an alert that fires, and weight lost if a runbook is for another engine.
 _ALERT, _ENGINE = 2, 2
-#: Hazards that can be seen without a primary.
-_WITHOUT_PRIMARY = re.compile(r"two_primaries|no_primary|member_\w+|system_id_mismatch|patroni_\w+")
+#: Hazards that can be seen, or ruled out, without a primary.
+_WITHOUT_PRIMARY = re.compile(r"two_primaries|primary_replaced|no_primary|member_\w+|system_id_mismatch|patroni_\w+")
 #: Hazards that block commits.
 _STOPS = re.compile(r"two_primaries|no_primary|no_synchronous_standby|member_\w+")
 #: Hazards without a runbook that rejoin repairs, or for which it prints the command.

@@ -501,6 +501,13 @@ def test_with_any_members_down_the_advised_command_needs_no_further_value(
     assert (detection_rules.next_playbook(found, seen), detection_rules.parameters(found[0], seen)) == (playbook, hosts)
 
 
+def test_a_cluster_of_standbys_is_no_split_brain(books: list[Runbook]) -> None:
+    lab = Lab()
+    lab.members["pg-a1"], lab.readings["pg-a1"] = lab.members["pg-a2"]._replace(name="pg-a1"), lab.readings["pg-a2"]
+    seen = lab.primary_lost().observed()
+    assert detection_rules.next_playbook(detection_rules.ranked(books, seen), seen) == "failover"
+
+
 def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook]) -> None:
     lab = Lab().stops("pg-a1", Standing.REFUSED, "Connection refused", "Connection refused").primary_lost()
     seen = replace(lab.observed(), engine="patroni")
