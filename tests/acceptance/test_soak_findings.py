@@ -169,7 +169,10 @@ def test_the_advice_replaces_a_primary_that_is_back_as_a_standby(fresh_lab: Lab,
 
 def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
     lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
+    (lab.directory / "group_vars/all/patience.yml").write_text("resilience_patroni_patience_seconds: 25\n", "utf-8")
     leader = lab.primary
+    # The saved lab has booted with a promotion. A restore cannot follow a timeline of which nothing is archived.
+    lab.said(leader, "cd / && runuser -u postgres -- pgbackrest --stanza=lab check")
     machines.power_off(*{"pg-a1", "pg-a2"} - {leader})
     alone = "SELECT 1 WHERE current_setting('synchronous_standby_names') = ''"
     assert eventually(lambda: lab.sql(leader, alone), seconds=SECONDS)
@@ -240,7 +243,10 @@ def kill_restore(lab: Lab, folder: Path, until: str) -> None:
         on_call.cancel()
 
 
-@pytest.mark.parametrize("moment", ["true", f"systemctl is-active {UNIT}"], ids=["stopped", "replaying"])
+# A module would outlive its playbook, and complete the replay.
+@pytest.mark.parametrize(
+    "moment", ["true", f"test -e {DATA}/postmaster.pid && pkill -u root ^python3"], ids=["stopped", "replaying"]
+)
 def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path, moment: str) -> None:
     lab = fresh_lab
     kill_restore(lab, tmp_path, until=f"grep -qs restore_target {FENCED} && {moment}")
