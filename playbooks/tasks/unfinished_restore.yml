@@ -35,10 +35,10 @@
     next_step: >-
       if it no longer runs, check its target in the command below, and run it again. Commits after the target leave the database
     next_playbook: restore
-    next_variables: "{{ dict(request) }}"
+    next_variables: "{{ request }}"
   vars:
     marks: "{{ fence_marks.results | default([]) | map(attribute='stdout', default='') | join('\n') }}"
-    request: "{{ marks | regex_findall('^(resilience_(?:restore_[a-z_]+|lost_region))=(.*)$', multiline=true) }}"
+    request: "{{ dict(marks | regex_findall('^(resilience_(?:restore_[a-z_]+|lost_region))=(.*)$', multiline=true)) }}"
 
 - name: unfinished_restore | Check that no restored member has stopped before Patroni took it over
   fraiseql.resilience.require:

@@ -170,6 +170,9 @@ def _asked(book: Runbook) -> set[str]:
 
 def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     """Return ``runbook`` if the first match is likely and can run. Otherwise, the playbook that helps, if one does."""
+    # A killed restore leaves this state, and rejoin prints its command.
+    if seen.primary_fenced and not seen.streaming:
+        return "rejoin"
     if found and found[0].score > THRESHOLD:
         book = found[0].book
         if seen.engine in (None, *book.engines) and not (seen.suspects and "PRIMARY" in _asked(book)):

@@ -79,6 +79,8 @@ class Observation:
     blind: bool
     #: The observer is not set up, for example because its host is new.
     needs_site: bool = False
+    #: A primary runs, but its fence mark keeps clients away.
+    primary_fenced: bool = False
 
     @property
     def wrong(self) -> list[Fact]:
@@ -113,6 +115,7 @@ def observed(seen: Record, kinds: Mapping[str, t.Collection[str]], power: Mappin
         dark=dark,
         cluster_seen=cluster is not None,
         primary_seen=any(one["standing"] == "primary" for one in members),
+        primary_fenced=any(((agents.get(host) or {}).get("reading") or {}).get("fenced") for host in leads),
         members=sum(MEMBER in one for one in kinds.values()),
         streaming=sum(one["standing"] == "standby" and one["receiving_from"] is not None for one in members),
         engine=cluster["engine"] if cluster else None,

@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping, Sequence
 SHOWN, LINES = 3, 4
 WITHOUT_RUNBOOK = {
     "site": "This observer is not set up, so it cannot tell which runbook applies. Run the playbook site first:",
-    "failover": "Several members are down, and each may have been primary. The playbook failover says how to go on:",
-    "rejoin": "No runbook fits, but a standby does not stream. The playbook rejoin repairs that, or says why not:",
+    "failover": "No member accepts writes, and no runbook fits. The playbook failover says how to go on:",
+    "rejoin": "A member does not follow or serve as it should. The playbook rejoin repairs that, or says how to go on:",
 }
 
 

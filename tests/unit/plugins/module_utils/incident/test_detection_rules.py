@@ -508,6 +508,14 @@ def test_a_cluster_of_standbys_is_no_split_brain(books: list[Runbook]) -> None:
     assert detection_rules.next_playbook(detection_rules.ranked(books, seen), seen) == "failover"
 
 
+def test_a_fenced_primary_without_standbys_leads_to_rejoin(books: list[Runbook]) -> None:
+    lab = Lab()
+    lab.readings["pg-a1"] = replace(lab.readings["pg-a1"], fenced=True)
+    for member in ("pg-a2", "pg-b1"):
+        lab = lab.stops(member, Standing.REFUSED, "Connection refused", "Connection refused")
+    assert detection_rules.next_playbook(detection_rules.ranked(books, lab.observed()), lab.observed()) == "rejoin"
+
+
 def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook]) -> None:
     lab = Lab().stops("pg-a1", Standing.REFUSED, "Connection refused", "Connection refused").primary_lost()
     seen = replace(lab.observed(), engine="patroni")
