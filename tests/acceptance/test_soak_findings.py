@@ -187,12 +187,12 @@ def test_the_advice_restores_a_leader_that_patroni_cannot_replace(fresh_patroni_
 
 @pytest.mark.parametrize("reboot", [False, True])
 def test_the_advice_hands_a_killed_restore_to_patroni(fresh_patroni_lab: Lab, tmp_path: Path, reboot: bool) -> None:
-    lab, machines = fresh_patroni_lab, Machines(fresh_patroni_lab)
+    lab, machines, leader = fresh_patroni_lab, Machines(fresh_patroni_lab), fresh_patroni_lab.primary
     kill_restore(
         lab, tmp_path, until=f"systemctl is-active {UNIT} && ! systemctl is-active patroni && ! test -e {FENCED}"
     )
     if reboot:
-        machines.power_off(lab.primary)
+        machines.power_off(leader)
         machines.boot_all()
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"

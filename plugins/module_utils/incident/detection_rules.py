@@ -170,16 +170,19 @@ def _asked(book: Runbook) -> set[str]:
 
 def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     """Return ``runbook`` if the first match is likely and can run. Otherwise, the playbook that helps, if one does."""
+    hazards = {fact.name: fact.status for fact in seen.facts if fact.source == "hazard"}
     # A killed restore leaves this state, and rejoin prints its command.
     if seen.primary_fenced and not seen.streaming:
         return "rejoin"
+    # Patroni has no runbook for a stopped primary, so the one for stopped standbys would rank first.
+    if seen.engine == "patroni" and seen.suspects and hazards.get("no_primary") == "failed":
+        return "failover"
     if found and found[0].score > THRESHOLD:
         book = found[0].book
         if seen.engine in (None, *book.engines) and not (seen.suspects and "PRIMARY" in _asked(book)):
             return "runbook"
     if seen.needs_site:
         return "site"
-    hazards = {fact.name: fact.status for fact in seen.facts if fact.source == "hazard"}
     # With several suspects or none, or with Patroni, failover promotes no member. It says how to go on.
     unclear = seen.suspects or hazards.get("no_primary") == "failed" or seen.engine == "patroni"
     if "no_primary" in hazards and unclear and not seen.blind:

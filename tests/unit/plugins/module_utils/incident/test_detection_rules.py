@@ -516,9 +516,12 @@ def test_a_fenced_primary_without_standbys_leads_to_rejoin(books: list[Runbook])
     assert detection_rules.next_playbook(detection_rules.ranked(books, lab.observed()), lab.observed()) == "rejoin"
 
 
-def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook]) -> None:
-    lab = Lab().stops("pg-a1", Standing.REFUSED, "Connection refused", "Connection refused").primary_lost()
-    seen = replace(lab.observed(), engine="patroni")
+@pytest.mark.parametrize("down", [["pg-a1"], ["pg-a1", "pg-b1"], MEMBERS])
+def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook], down: list[str]) -> None:
+    lab = Lab()
+    for member in down:
+        lab = lab.stops(member, Standing.REFUSED, "Connection refused", "Connection refused")
+    seen = replace(lab.primary_lost().observed(), engine="patroni")
     assert detection_rules.next_playbook(detection_rules.ranked(books, seen), seen) == "failover"
 
 
