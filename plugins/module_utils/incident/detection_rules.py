@@ -184,7 +184,7 @@ def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     if seen.needs_site:
         return "site"
     # With several suspects or none, or with Patroni, failover promotes no member. It says how to go on.
-    unclear = seen.suspects or hazards.get("no_primary") == "failed" or seen.engine == "patroni"
+    unclear = seen.suspects or not seen.at(PRIMARY) or seen.engine == "patroni"
     if "no_primary" in hazards and unclear and not seen.blind:
         return "failover"
     return "rejoin" if any(_REJOIN_HELPS.fullmatch(name) for name in hazards) else None
