@@ -159,7 +159,9 @@ kept:
   type: str
   sample: /var/lib/fraiseql-resilience/received-wal/orders.kept-20261123T094100Z
 folders:
-  description: Each folder, the number of rows in its C(rows.jsonl) or a C(problem), and where its WAL begins.
+  description: >-
+    Each folder, the number of rows in its C(rows.jsonl) or a C(problem), and where its WAL begins. The number is null
+    if that WAL may have changed data, but left no row.
   returned: for read
   type: list
   elements: dict

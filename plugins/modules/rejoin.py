@@ -124,7 +124,9 @@ timeline:
   returned: if WAL was kept
   type: int
 waited:
-  description: Whether the member was a primary whose commits waited for a synchronous standby.
+  description: >-
+    Whether the member was a primary whose commits waited for a synchronous standby. False if its WAL shows that one of
+    the kept commits has stopped waiting.
   returned: if WAL was kept
   type: bool
 deferred:

@@ -143,6 +143,33 @@ def test_pg_receivewal_keeps_a_primary_down_that_has_lost_its_last_writes(
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
 
 
+@pytest.mark.parametrize("confirmed", [True, False])
+def test_rejoin_passes_only_if_the_commits_that_it_sets_aside_have_waited_to_the_end(
+    fresh_lab: Lab, tmp_path: Path, confirmed: bool
+) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    lab.said("pg-a1", "pkill -STOP -f '^postgres: .*archiver'")
+    machines.copy_disk("pg-a2")
+    machines.power_off("repo-a", "pg-b1", *([] if confirmed else ["pg-a2"]))
+    lab.said("pg-a1", "systemd-run --uid=postgres psql -c 'CREATE TABLE later AS SELECT generate_series(1, 500)'")
+    waits = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE 'CREATE%'"
+    visible = "SELECT 1 FROM pg_class WHERE relname = 'later'"
+    assert eventually(lambda: lab.sql("pg-a1", visible if confirmed else waits), seconds=SECONDS)
+    # This writes the list of running transactions at once.
+    lab.sql("pg-a1", "CHECKPOINT")
+    machines.power_off("pg-a1", *(["pg-a2"] if confirmed else []))
+    if confirmed:
+        machines.put_back_disk("pg-a2")
+    machines.on("repo-a", "pg-a2", "pg-b1")
+    assert eventually(lambda: list(machines.roles().values()).count("standby") == 2, seconds=SECONDS)
+    moved = lab.play("failover", tmp_path, seconds=SECONDS)
+    assert moved.rc == 0, moved.said
+    machines.boot_all()
+    rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    meaning = "clients may have been told" if confirmed else "no synchronous standby had confirmed them"
+    assert meaning in rejoined.said and (rejoined.rc != 0) == confirmed, rejoined.said
+
+
 def test_a_primary_with_all_its_wal_boots_without_its_standbys(fresh_lab: Lab) -> None:
     machines = Machines(fresh_lab)
     machines.power_off(*fresh_lab.members)

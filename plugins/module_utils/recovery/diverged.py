@@ -5,7 +5,7 @@
 
 The rows are read from the member's own server. It is started only for this: without network, read-only, without
 archiving, in a unit that ends by itself if this run is killed. A row counts if the kept WAL shows that the transaction
-that inserted or updated it has committed. Deleted rows are gone and only counted.
+that inserted or updated it has committed, in a table that this WAL changes. Deleted rows are only counted.
 """
 
 from __future__ import annotations
@@ -46,6 +46,7 @@ START_SECONDS, READ_SECONDS = 600.0, 1800.0
 #: pg_waldump reads this many bytes of WAL per call, which limits the memory for its output.
 WINDOW_BYTES = 64 * 2**20
 WALDUMP_SECONDS = 600.0
+RECORD_KINDS = [f"--rmgr={name}" for name in ("Transaction", "Heap", "Heap2", "Standby", "XLOG")]
 #: Offset of a page's own WAL position in PostgreSQL's XLogPageHeaderData.
 PAGE_ADDRESS_OFFSET = 8
 
@@ -163,10 +164,25 @@ def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner)
     return _changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
 
 
+def answered(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> bool:
+    """Whether a commit after ``fork_lsn`` changed data and has stopped waiting, or that WAL is no longer complete.
+
+    Its session waited for no standby, or has cancelled the wait, or a standby has lost WAL that it had confirmed.
+    """
+    control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
+    if control is None or fork_lsn is None or not _reaches(fork_lsn, own, control.wal_segment_bytes):
+        return True
+    written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
+    return bool(written.waits.answered & written.changing())
+
+
 def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
     """Only WAL that reaches back to the fork proves that there is no such transaction."""
-    first = min(start_of(path.name, segment_bytes) for path in own)
-    return written.changing() or (0 if first <= lsn_number(fork_lsn) else None)
+    return len(written.changing() | written.bare) or (0 if _reaches(fork_lsn, own, segment_bytes) else None)
+
+
+def _reaches(fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> bool:
+    return any(start_of(path.name, segment_bytes) <= lsn_number(fork_lsn) for path in own)
 
 
 def start_of(name: str, segment_bytes: int) -> int:
@@ -214,11 +230,14 @@ def told(
                 argv = [
                     f"{member['bin_dir']}/pg_waldump", f"--path={folder}", f"--timeline={timeline}",
                     f"--start={lsn_text(begin)}", f"--end={lsn_text(end)}",
-                    "--rmgr=Transaction", "--rmgr=Heap", "--rmgr=Heap2",
                 ]  # fmt: skip
                 # pg_waldump ends with an error at the end of WAL. Its output until then is valid.
-                words = run(argv, timeout=WALDUMP_SECONDS, user=member["os_user"], check=False).stdout
-            written.take(words.splitlines())
+                messages, records = (
+                    run([*argv, *kinds], timeout=WALDUMP_SECONDS, user=member["os_user"], check=False).stdout
+                    for kinds in (["--rmgr=LogicalMessage"], RECORD_KINDS)
+                )
+            written.take_messages(messages.splitlines())
+            written.take(records.splitlines())
             # pg_waldump left out a record that crosses the end of the window, so the next window begins before it.
             begin = max(begin, written.newest)
     return written

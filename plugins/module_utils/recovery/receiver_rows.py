@@ -50,8 +50,8 @@ def about(folder: Path, user: str, run: Runner) -> dict[str, t.Any]:
 
 def read(
     folder: Path, repository: t.Mapping[str, t.Any], place: scratch.Place, *, repo: int, timeout: float, run: Runner
-) -> int:
-    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns the number of rows.
+) -> int | None:
+    """Write ``rows.jsonl`` beside the WAL in ``folder``. Returns the number of rows; None if changes left no row.
 
     The folder belongs to pg_receivewal's user, so this function reads and writes its files as that user.
 
@@ -90,7 +90,7 @@ def read(
     unfinished = folder / f"{ROWS}.new"
     run(["tee", str(unfinished)], timeout=FILE_SECONDS, user=place.user, stdin=content)
     run(["mv", str(unfinished), str(folder / ROWS)], timeout=FILE_SECONDS, user=place.user)
-    return len(rows)
+    return len(rows) or (None if written.changing() or written.bare else 0)
 
 
 def _link(folders: t.Sequence[Path], wal: Path) -> list[received_wal.Segment]:

@@ -216,17 +216,13 @@ def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, 
     if not diverged.segments(member, fork_lsn, run=run):
         return nothing
     remains = look(member, run=run)
+    waited = remains.ended_as_primary and _waited(member, fork_lsn, run)
     if kept := keep and diverged.keep(member, fork_lsn, run=run):
         counted = dict(zip(nothing, kept, strict=True))
     else:
         commits = diverged.commits(member, fork_lsn, run=run)
         counted = {**nothing, "kept_transactions": commits or 0, "kept_changes": commits != 0}
-    return {
-        **counted,
-        "fork_lsn": fork_lsn,
-        "timeline": remains.timeline,
-        "waited": remains.ended_as_primary and _waits_for_standbys(member, run),
-    }
+    return {**counted, "fork_lsn": fork_lsn, "timeline": remains.timeline, "waited": waited}
 
 
 def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
@@ -244,15 +240,18 @@ def unreported() -> list[dict[str, t.Any]]:
     return list(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "[]"))
 
 
-def _waits_for_standbys(member: t.Mapping[str, t.Any], run: Runner) -> bool:
-    """Whether the member's settings let a commit wait for a synchronous standby."""
+def _waited(member: t.Mapping[str, t.Any], fork_lsn: str | None, run: Runner) -> bool:
+    """Whether the member's commits after the fork waited for a synchronous standby, by its settings and its WAL."""
+    # An earlier run has written commits of its own since then, when it read the rows.
+    if earlier := [one["waited"] for one in unreported() if one["fork_lsn"] == fork_lsn]:
+        return all(earlier)
     server = [f"{member['bin_dir']}/postgres", f"--config-file={member['config_dir']}/postgresql.conf"]
     # PostgreSQL only accepts -C as the first option.
     names, level = (
         run([server[0], "-C", name, server[1]], timeout=10, user=member["os_user"], check=False).stdout.strip()
         for name in ("synchronous_standby_names", "synchronous_commit")
     )
-    return bool(names) and level not in ("off", "local")
+    return bool(names) and level not in ("off", "local") and not diverged.answered(member, fork_lsn, run=run)
 
 
 def read_state() -> dict[str, t.Any]:

@@ -19,6 +19,7 @@ RECORD = re.compile(
 RELATION = re.compile(r"blkref #0: rel \d+/(\d+)/(\d+)\b(?! fork)")
 COMMIT_TIME = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [^\s;]+")
 SUBTRANSACTIONS = re.compile(r"subxacts: ([\d ]+)")
+RUNNING = re.compile(r"; \d+ xacts:([\d ]+)")
 PREPARED = re.compile(r"^ (\d+):")
 #: What a heap record does to rows, by the first word of its description.
 CHANGES = {
@@ -29,8 +30,8 @@ CHANGES = {
     "DELETE": "deleted",
 }
 
-#: Filenodes of pg_statistic and its TOAST table. Autovacuum writes them on each primary.
-STATISTICS = (2619, 2840)
+#: Filenodes of pg_statistic, pg_statistic_ext_data and their TOAST tables. Autovacuum writes them on each primary.
+STATISTICS = (2619, 2840, 3429, 3430)
 
 #: OID of the database, filenode of the relation.
 Relation = tuple[int, int]
@@ -43,11 +44,46 @@ def ended(record: re.Match[str]) -> list[int]:
 
 
 @dataclass
+class Waits:
+    """Which commits have stopped waiting for a standby, so that their clients may have got an answer.
+
+    A commit that waits is still in the list of running transactions. PostgreSQL writes that list every 15 s, and at the
+    end of a checkpoint.
+    """
+
+    answered: set[int] = field(default_factory=set)
+    _waiting: dict[int, list[int]] = field(default_factory=dict)
+    _last_answered: set[int] = field(default_factory=set)
+    _before_checkpoint: set[int] = field(default_factory=set)
+
+    def take(self, record: re.Match[str]) -> None:
+        what = record["what"]
+        if what.startswith("COMMIT"):
+            self._waiting[ended(record)[0]] = ended(record)
+            self._last_answered, self._before_checkpoint = set(), set()
+        elif what == "RUNNING_XACTS":
+            listed = RUNNING.search(record["rest"])
+            gone = self._waiting.keys() - set(map(int, listed[1].split() if listed else []))
+            self._last_answered, self._before_checkpoint = (
+                {xid for one in gone for xid in self._waiting.pop(one)},
+                set(),
+            )
+            self.answered |= self._last_answered
+        elif what == "CHECKPOINT_ONLINE":
+            self._before_checkpoint = self._last_answered
+        # A shutdown ends each wait without an answer, and then completes a checkpoint that has begun.
+        elif what == "CHECKPOINT_SHUTDOWN":
+            self.answered -= self._before_checkpoint
+            self._waiting.clear()
+
+
+@dataclass
 class Written:
     """The committed transactions of a range of WAL, and their changes.
 
     ``committed``: time of commit as text, by 32-bit transaction id. Subtransactions are included.
     ``changes``: number of records of each kind, by transaction and relation. A record may insert several rows.
+    ``bare``: committed transactions without another record here. They may have changed rows before this range.
     ``newest``: where the newest record that was read begins. This record and older ones are not counted again.
     """
 
@@ -55,20 +91,31 @@ class Written:
     changes: dict[int, dict[Relation, Counter[str]]] = field(
         default_factory=lambda: defaultdict(lambda: defaultdict(Counter))
     )
+    bare: set[int] = field(default_factory=set)
+    waits: Waits = field(default_factory=Waits)
     transactions: int = 0
     newest: int = 0
+    _seen: set[int] = field(default_factory=set)
 
     def take(self, lines: t.Iterable[str]) -> None:
         """Read more lines, in portions of any size. Lines without a record are ignored."""
-        for line in lines:
-            record = RECORD.match(line)
-            if record is None or lsn_number(record["lsn"]) <= self.newest:
+        for record in filter(None, map(RECORD.match, lines)):
+            if lsn_number(record["lsn"]) <= self.newest:
                 continue
             self.newest = lsn_number(record["lsn"])
+            self.waits.take(record)
             if record["rmgr"] == "Transaction" and record["what"].startswith("COMMIT"):
                 self._commit(record)
             elif record["rmgr"] in ("Heap", "Heap2"):
                 self._change(record)
+
+    def take_messages(self, lines: t.Iterable[str]) -> None:
+        """Read logical messages, before their commits. Health checks commit them without any row.
+
+        Every role can write lines of its own into a message's prefix, so these lines never go to :meth:`take`.
+        """
+        records = filter(None, map(RECORD.match, lines))
+        self._seen.update(int(record["xid"]) for record in records if record["rmgr"] == "LogicalMessage")
 
     def by_relation(self) -> dict[Relation, Counter[str]]:
         """What committed transactions changed, by relation."""
@@ -79,20 +126,24 @@ class Written:
                     found[relation].update(counted)
         return dict(found)
 
-    def changing(self) -> int:
-        """The number of committed transactions and subtransactions that changed rows or definitions."""
-        return sum(
-            xid in self.committed and any(node not in STATISTICS for _database, node in relations)
+    def changing(self) -> set[int]:
+        """The committed transactions and subtransactions that changed rows or definitions."""
+        return {
+            xid
             for xid, relations in self.changes.items()
-        )
+            if xid in self.committed and any(node not in STATISTICS for _database, node in relations)
+        }
 
     def _commit(self, record: re.Match[str]) -> None:
         when = COMMIT_TIME.search(record["rest"])
         self.transactions += 1
-        for xid in ended(record):
-            self.committed[xid] = when[0] if when else ""
+        xids = ended(record)
+        self.committed.update(dict.fromkeys(xids, when[0] if when else ""))
+        if self._seen.isdisjoint(xids):
+            self.bare.add(xids[0])
 
     def _change(self, record: re.Match[str]) -> None:
+        self._seen.add(int(record["xid"]))
         kind = CHANGES.get(record["what"].split("+")[0])
         relation = RELATION.search(record["rest"])
         if kind is not None and relation is not None:

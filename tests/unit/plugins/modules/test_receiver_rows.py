@@ -46,6 +46,18 @@ def test_only_rows_after_the_fork_are_read(protected: t.Any, fork: t.Any) -> Non
     assert receiver_rows.unreported(fork.folder / "received") == []
 
 
+@pytest.mark.parametrize(("change", "rows"), [("SELECT 1", 0), ("DELETE FROM deleted", None)])
+def test_a_deletion_is_a_change_but_a_message_is_not(
+    protected: t.Any, fork: t.Any, change: str, rows: int | None
+) -> None:
+    sql = protected.primary.sql
+    sql("CREATE TABLE IF NOT EXISTS deleted (n int); INSERT INTO deleted VALUES (1)")
+    fork_lsn = sql("SELECT pg_current_wal_insert_lsn()")
+    sql(change)
+    folder, repository = kept(protected, fork.folder, fork_lsn), {"stanza": STANZA, "bin_dir": str(protected.bin)}
+    assert receiver_rows.read(folder, repository, fork.place, repo=1, timeout=300, run=run) == rows
+
+
 @pytest.mark.parametrize(
     ("fork_lsn", "said"),
     [

@@ -306,6 +306,29 @@ def test_rows_that_only_this_member_has_are_saved_while_its_unit_is_masked(host:
     assert about["last_commit"] == "2026-11-23 15:37:27.703421 UTC"
 
 
+@pytest.mark.parametrize("keep", [True, False])
+@pytest.mark.parametrize(
+    ("node", "running", "waited"), [(16384, "; 1 xacts: 740", True), (16384, "", False), (2619, "", True)]
+)
+def test_a_commit_that_has_ended_has_not_waited(host: Host, keep: bool, node: int, running: str, waited: bool) -> None:
+    host.segment("000000010000000000000005")
+    listed = f"rmgr: Standby len: 50, tx: 0, lsn: 0/50001D0, prev 0/5000190, desc: RUNNING_XACTS nextXid 742{running}"
+    host.told = TOLD.replace("16384", str(node)) + listed
+    assert module.act(host.given(keep_diverged=keep and node == 16384), check_mode=False)["waited"] is waited
+
+
+def test_wal_that_begins_after_the_fork_proves_no_wait(host: Host) -> None:
+    host.segment("000000010000000000000006")
+    host.told = TOLD
+    assert module.act(host.given(), check_mode=False)["waited"] is False
+
+
+def test_a_commit_whose_rows_were_written_before_the_fork_is_a_change(host: Host) -> None:
+    host.segment("000000010000000000000005")
+    host.told = TOLD.splitlines()[1]
+    assert module.act(host.given(), check_mode=False)["kept_changes"] is True
+
+
 def test_the_run_that_completes_a_rejoin_reports_the_rows_of_the_failed_one(host: Host) -> None:
     host.segment("000000010000000000000005")
     host.told, host.after_start = TOLD, None

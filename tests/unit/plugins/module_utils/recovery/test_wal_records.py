@@ -17,7 +17,8 @@ HEAP = (
 )
 ENDED = "rmgr: Transaction len (rec/tot):     34/    34, tx:        {xid}, lsn: {lsn}, prev 0/00, desc: {what}"
 WHEN = "2026-11-23 15:37:27.703151 UTC"
-
+RUNNING = "RUNNING_XACTS nextXid 750 latestCompletedXid 749 oldestRunningXid 740"
+ONLINE, SHUTDOWN = "CHECKPOINT_ONLINE redo 0/5000028; tli 1", "CHECKPOINT_SHUTDOWN redo 0/5000028; tli 1"
 
 LSN = map("0/{:X}".format, itertools.count(1))
 
@@ -81,6 +82,34 @@ def test_a_prepared_transaction_is_committed_by_its_own_id() -> None:
 def test_changes_without_a_commit_do_not_count(end: list[str]) -> None:
     found = written(heap(745, "INSERT off: 6"), *end)
     assert (found.by_relation(), found.transactions) == ({}, 0)
+
+
+@pytest.mark.parametrize(
+    ("later", "answered"),
+    [
+        ([], set()),
+        ([f"{RUNNING}; 2 xacts: 743 740"], set()),
+        ([f"{RUNNING}; 1 xacts: 740; 1 subxacts: 741"], set()),
+        ([f"{RUNNING}; 1 xacts: 740", f"{RUNNING}; 1 xacts: 743; 1 subxacts: 740"], {740, 741}),
+        ([RUNNING], {740, 741}),
+        ([SHUTDOWN, RUNNING], set()),
+        ([RUNNING, SHUTDOWN], {740, 741}),
+        ([RUNNING, ONLINE, SHUTDOWN], set()),
+        ([RUNNING, ONLINE, RUNNING, SHUTDOWN], {740, 741}),
+        ([RUNNING, ONLINE, f"COMMIT {WHEN}", SHUTDOWN], {740, 741}),
+    ],
+)
+def test_a_commit_is_answered_if_it_no_longer_runs_on_the_same_server(later: list[str], answered: set[int]) -> None:
+    commit = ended(740, f"COMMIT {WHEN}; subxacts: 741")
+    assert written(commit, *(ended(0, one) for one in later)).waits.answered == answered
+
+
+def test_a_commit_without_another_record_may_have_changed_rows_before() -> None:
+    found = Written()
+    found.take_messages([ended(741, "MESSAGE transactional").replace("Transaction", "LogicalMessage")])
+    found.take([heap(743, "LOCK off: 1"), ended(742, f"COMMIT {WHEN}; subxacts: 743")])
+    found.take(ended(xid, f"COMMIT {WHEN}") for xid in (740, 741))
+    assert found.bare == {740}
 
 
 def test_other_output_is_ignored() -> None:
