@@ -49,7 +49,8 @@ def test_a_newer_history_is_found_and_its_backup_is_not_chosen(
     assert [one["commits"] for one in history_info.act(compared)["witnesses"]] == [0]
     cluster.sql("CREATE TABLE acknowledged AS SELECT generate_series(1, 500)")
     cluster.control("data", "stop", "--mode=immediate")
-    assert history_info.act(compared)["witnesses"] == [{"name": "pg-a1", "kind": "member", "timeline": 2, "commits": 1}]
+    [witness] = history_info.act(compared)["witnesses"]
+    assert [witness[key] for key in ("name", "kind", "timeline", "commits")] == ["pg-a1", "member", 2, 1]
 
     cluster.start()
     cluster.backup(1, "full")
