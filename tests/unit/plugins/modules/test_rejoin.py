@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import os
 import struct
+import sys
 import typing as t
 from pathlib import Path
 
@@ -315,6 +316,20 @@ def test_a_commit_that_has_ended_has_not_waited(host: Host, keep: bool, node: in
     listed = f"rmgr: Standby len: 50, tx: 0, lsn: 0/50001D0, prev 0/5000190, desc: RUNNING_XACTS nextXid 742{running}"
     host.told = TOLD.replace("16384", str(node)) + listed
     assert module.act(host.given(keep_diverged=keep and node == 16384), check_mode=False)["waited"] is waited
+
+
+@pytest.mark.parametrize("waited", [True, False])
+def test_a_later_run_keeps_what_the_first_one_has_read_about_the_wait(
+    host: Host, monkeypatch: pytest.MonkeyPatch, waited: bool
+) -> None:
+    host.segment("000000010000000000000005")
+    ended = f"{TOLD}rmgr: Standby len: 50, tx: 0, lsn: 0/50001D0, prev 0/5000190, desc: RUNNING_XACTS nextXid 742"
+    host.told, later = (TOLD, ended) if waited else (ended, TOLD)
+    with monkeypatch.context() as killed, pytest.raises(SystemExit):
+        killed.setattr(rejoin, "_rewind", lambda *_given: sys.exit())
+        module.act(host.given(), check_mode=False)
+    host.told = later
+    assert module.act(host.given(keep_diverged=False), check_mode=False)["waited"] is waited
 
 
 def test_wal_that_begins_after_the_fork_proves_no_wait(host: Host) -> None:
