@@ -123,6 +123,11 @@ timeline:
   description: The timeline that the member was on.
   returned: if WAL was kept
   type: int
+uncounted:
+  description: Why the member may have had more commits than were counted. Empty if all its own WAL was read.
+  returned: if the member had WAL of its own
+  type: str
+  sample: its WAL of timeline 1 is damaged
 waited:
   description: >-
     Whether the member was a primary whose commits waited for a synchronous standby. False if its WAL shows that one of

@@ -54,6 +54,7 @@ EXCEPTIONS = {
     "plugins/module_utils/recovery/diverged.py": RUN,
     "plugins/module_utils/recovery/receiver_fork.py": SERVICE,
     "plugins/module_utils/recovery/reused_data.py": OWNER,
+    "plugins/module_utils/repository/waldump.py": OWN_FOLDER,
     "plugins/module_utils/backup/scratch.py": OWNER,
     "plugins/module_utils/backup/scratch_server.py": OWNER,
     "plugins/module_utils/tables/extraction.py": OWNER,

@@ -138,7 +138,7 @@ def test_manifest_and_verification_read_all_tables_and_spring_no_trap(
 @pytest.mark.attack
 def test_diverged_rows_are_read_with_their_owners_rights_at_most(trapped: Hostile) -> None:
     wal = sorted(Path(trapped.member["data_dir"], "pg_wal").glob("0*"))
-    written = diverged.told(trapped.member, trapped.fork_lsn, wal, 16 * 2**20, run=command.run)
+    written = diverged.told(trapped.member, trapped.fork_lsn, wal, 16 * 2**20, run=command.run).written
     rows, _tables = diverged.rows_in(LocalServer.of(trapped.member, command.run), written)
     found = {row["table"]: row["row"] for row in map(json.loads, rows) if row["database"] == hostile.DATABASE}
     assert found == {

@@ -143,15 +143,13 @@ def set_aside(host: Host) -> None:
 
 
 def diverged_kept(host: Host) -> None:
-    written = diverged.Written()
     with (
         mock.patch.object(
             diverged.controldata_facts, "read", lambda *_a, **_k: types.SimpleNamespace(wal_segment_bytes=16)
         ),
         mock.patch.object(diverged, "segments", lambda *_a, **_k: [host.data / "pg_wal" / SEGMENT]),
-        mock.patch.object(diverged, "told", lambda *_a, **_k: written),
     ):
-        diverged.keep(host.member, "0/1", run=run)
+        diverged.keep(host.member, "0/1", diverged.Reading(diverged.Written()), run=run)
 
 
 def recorded(host: Host) -> None:

@@ -209,6 +209,8 @@ def needed(scratch: Scratch, least: t.Mapping[str, int]) -> dict[str, int]:
     for name, label in CONTROLLED.items():
         line = re.search(rf"^{label}:\s+(\d+)$", said, re.MULTILINE)
         found[name] = max(int(line[1]) if line else 0, int(least.get(name, 0)))
+    # Without hot standby, only this setting can be too low for WAL that is newer than the backup.
+    found["max_prepared_transactions"] = max(found["max_prepared_transactions"], found["max_connections"])
     return {name: value for name, value in found.items() if value}
 
 

@@ -36,6 +36,7 @@ class ControlData:
     min_recovery_timeline: int
     checksums: bool
     wal_segment_bytes: int
+    max_prepared_transactions: int
 
     @property
     def shut_down(self) -> bool:
@@ -84,6 +85,7 @@ def parse(text: str) -> ControlData:
         min_recovery_timeline=int(said["Min recovery ending loc's timeline"]),
         checksums=said["Data page checksum version"] != "0",
         wal_segment_bytes=int(said["Bytes per WAL segment"]),
+        max_prepared_transactions=int(said["max_prepared_xacts setting"]),
     )
 
 

@@ -31,7 +31,7 @@ STALE_SLOTS = "FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT ac
 COUNT_SLOTS = f"SELECT count(*) {STALE_SLOTS}"
 DROP_SLOTS = f"SELECT count(pg_drop_replication_slot(slot_name)) {STALE_SLOTS}"
 #: What a restore writes into a settings file: its target, and sometimes that hot standby is off.
-TARGET = re.compile(r"\s*(recovery_target\w*|hot_standby)\s*=")
+TARGET = re.compile(r"\s*(recovery_target\w*|hot_standby)\s*=|listen_addresses = ''")
 #: systemd's states of a unit that neither runs nor starts.
 DOWN = ("inactive", "failed")
 

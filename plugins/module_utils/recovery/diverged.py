@@ -13,8 +13,6 @@ from __future__ import annotations
 import contextlib
 import json
 import shutil
-import struct
-import tempfile
 import typing as t
 from dataclasses import replace
 from datetime import datetime, timezone
@@ -33,6 +31,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.wal_records import Written
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 
 #: Here are WAL and rows that no other member has. They prove what was lost.
 FOLDER = Path("/var/lib/fraiseql-resilience/diverged")
@@ -47,8 +46,6 @@ START_SECONDS, READ_SECONDS = 600.0, 1800.0
 WINDOW_BYTES = 64 * 2**20
 WALDUMP_SECONDS = 600.0
 RECORD_KINDS = [f"--rmgr={name}" for name in ("Transaction", "Heap", "Heap2", "Standby", "XLOG")]
-#: Offset of a page's own WAL position in PostgreSQL's XLogPageHeaderData.
-PAGE_ADDRESS_OFFSET = 8
 
 #: Tables of one database by filenode: schema, name, columns, owner. System tables and temporary tables are left out.
 #: The owner is given only if planning a query may call the owner's functions. Values of types that are not PostgreSQL's
@@ -80,16 +77,29 @@ OWNER = "resilience_owner"
 NO_OWNER = f"DROP OWNED BY {OWNER}; DROP ROLE {OWNER};\n"
 
 
-class Kept(t.NamedTuple):
-    """The folder with ``wal`` and ``rows.jsonl``, and the numbers from ``diverged.json`` in it.
+class Reading(t.NamedTuple):
+    """What a member's WAL after a fork tells.
 
-    ``changes``: whether a transaction there may have changed data. ``rows`` counts no deletions and no definitions.
+    ``gap``: why that may not be all; empty if the WAL was read from the fork to its end.
+    ``failed``: pg_waldump has failed, so another try may tell more.
     """
 
-    folder: str
-    transactions: int
-    rows: int
-    changes: bool
+    written: Written
+    gap: str = ""
+    failed: bool = False
+
+    @property
+    def commits(self) -> int | None:
+        """The number of transactions that changed data. Only the whole WAL proves that there is none."""
+        return len(self.written.changing() | self.written.only_committed) or (None if self.gap else 0)
+
+    @property
+    def answered(self) -> bool:
+        """Whether a commit that changed data may have stopped waiting.
+
+        Its session waited for no standby, or has cancelled the wait, or a standby has lost WAL that it had confirmed.
+        """
+        return bool(self.gap or self.written.waits.answered & self.written.changing())
 
 
 def segments(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> list[Path]:
@@ -98,7 +108,7 @@ def segments(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner
     if control is None or fork_lsn is None:
         return []
     found = controldata_facts.segments_since(member, fork_lsn, control.wal_segment_bytes)
-    return [path for path in found if begun(path, control.wal_segment_bytes)]
+    return [path for path in found if waldump.begun(path, control.wal_segment_bytes)]
 
 
 def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> None:
@@ -118,14 +128,12 @@ def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Run
         )
 
 
-def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> Kept | None:
-    """Save what only this member has; None if there is nothing. The member's server must be stopped.
+def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run: Runner) -> tuple[str, int]:
+    """Save what only this stopped member has. Returns the folder with ``wal`` and ``rows.jsonl``, and the rows' number.
 
     :raises UnknownError: the rows cannot be read. The WAL is saved in a folder ``.unfinished``.
     """
     control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
-    if control is None or fork_lsn is None or not own:
-        return None
     owned_files.make_directory(FOLDER, mode=0o700)
     folder = FOLDER / f"{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}"
     unfinished = folder.with_suffix(".unfinished")
@@ -135,14 +143,15 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
         (unfinished / "wal").mkdir()
         for path in own:
             shutil.copy2(path, unfinished / "wal" / path.name)
-    written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
-    changes = _changing(written, fork_lsn, own, control.wal_segment_bytes) != 0
+    if reading.failed:
+        raise _unreadable(member, reading.gap)
+    written = reading.written
     rows, tables = read_rows(member, written, run=run) if written.transactions else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
         "member": member["name"],
         "fork_lsn": fork_lsn,
-        "control": vars(control),
+        "control": control and vars(control),
         "transactions": written.transactions,
         "first_commit": min(written.committed.values(), default=None),
         "last_commit": max(written.committed.values(), default=None),
@@ -152,115 +161,62 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) ->
     owned_files.write(unfinished / "diverged.json", json.dumps(about, indent=2) + "\n")
     with owned_files.as_owner(folder):
         unfinished.rename(folder)
-    return Kept(str(folder), written.transactions, len(rows), changes)
+    return str(folder), len(rows)
 
 
-def commits(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> int | None:
-    """The number of transactions after ``fork_lsn`` that changed data; None if the member's WAL cannot tell."""
+def read(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> Reading:
+    """Read the member's own WAL from ``fork_lsn`` on."""
     control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
     if control is None or fork_lsn is None or not own:
-        return None
-    size = control.wal_segment_bytes
-    return _changing(told(member, fork_lsn, own, size, run=run), fork_lsn, own, size)
-
-
-def answered(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> bool:
-    """Whether a commit after ``fork_lsn`` changed data and has stopped waiting, or that WAL is no longer complete.
-
-    Its session waited for no standby, or has cancelled the wait, or a standby has lost WAL that it had confirmed.
-    """
-    control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
-    if control is None or fork_lsn is None or not _reaches(fork_lsn, own, control.wal_segment_bytes):
-        return True
-    written = told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
-    return bool(written.waits.answered & written.changing())
-
-
-def _changing(written: Written, fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> int | None:
-    """Only WAL that reaches back to the fork proves that there is no such transaction."""
-    return len(written.changing() | written.bare) or (0 if _reaches(fork_lsn, own, segment_bytes) else None)
-
-
-def _reaches(fork_lsn: str, own: t.Sequence[Path], segment_bytes: int) -> bool:
-    return any(start_of(path.name, segment_bytes) <= lsn_number(fork_lsn) for path in own)
-
-
-def start_of(name: str, segment_bytes: int) -> int:
-    return (int(name[8:16], 16) << 32) + int(name[16:24], 16) * segment_bytes
-
-
-def begun(segment: Path, segment_bytes: int) -> bool:
-    """Whether the file holds the WAL that its name promises.
-
-    A segment that PostgreSQL prepared for later use is empty, or still holds older WAL.
-    """
-    page = b""
-    with contextlib.suppress(FileNotFoundError), segment.open("rb") as file:
-        page = file.read(PAGE_ADDRESS_OFFSET + 8)
-    if len(page) < PAGE_ADDRESS_OFFSET + 8:
-        return False
-    (address,) = struct.unpack_from("=Q", page, PAGE_ADDRESS_OFFSET)
-    return bool(address == start_of(segment.name, segment_bytes))
-
-
-@contextlib.contextmanager
-def linked(own: t.Iterable[Path]) -> t.Iterator[str]:
-    """A folder with links to only these segments, under names that pg_waldump accepts.
-
-    pg_waldump reads the segment size from any file of its folder, and ends at once if that file is still empty.
-    """
-    # Another user reads it, and TMPDIR may be private.
-    with tempfile.TemporaryDirectory(prefix="resilience-wal-", dir="/tmp") as folder:
-        Path(folder).chmod(0o755)
-        for name, path in {path.name[:24]: path for path in sorted(own, reverse=True)}.items():
-            Path(folder, name).symlink_to(path)
-        yield folder
+        return Reading(Written(), "it has no WAL from the fork on")
+    return told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
 
 
 def told(
     member: t.Mapping[str, t.Any], fork_lsn: str, own: t.Sequence[Path], segment_bytes: int, *, run: Runner
-) -> Written:
-    """What the member's WAL changed from ``fork_lsn`` to the end of its newest segment."""
-    written = Written()
-    for timeline, first, last in stretches(lsn_number(fork_lsn), [path.name for path in own], segment_bytes):
-        begin, end, written.newest = first, first, 0
-        while end < last:
-            end = min(end + WINDOW_BYTES, last)
-            with linked(own) as folder:
-                argv = [
-                    f"{member['bin_dir']}/pg_waldump", f"--path={folder}", f"--timeline={timeline}",
-                    f"--start={lsn_text(begin)}", f"--end={lsn_text(end)}",
-                ]  # fmt: skip
-                # pg_waldump ends with an error at the end of WAL. Its output until then is valid.
-                messages, records = (
-                    run([*argv, *kinds], timeout=WALDUMP_SECONDS, user=member["os_user"], check=False).stdout
-                    for kinds in (["--rmgr=LogicalMessage"], RECORD_KINDS)
-                )
-            written.take_messages(messages.splitlines())
-            written.take(records.splitlines())
-            # pg_waldump left out a record that crosses the end of the window, so the next window begins before it.
-            begin = max(begin, written.newest)
-    return written
+) -> Reading:
+    """What these files changed from ``fork_lsn`` to the end of the newest one."""
+    written, gap, reached = Written(), "", lsn_number(fork_lsn)
+    try:
+        for timeline, first, last in stretches(reached, [path.name for path in own], segment_bytes):
+            wal = waldump.Wal(member["bin_dir"], timeline, own, segment_bytes, WALDUMP_SECONDS, run, member["os_user"])
+            _take(wal, first, last, written)
+            if first > reached:
+                gap = f"its WAL before {lsn_text(first)} is missing"
+            if wal.is_damaged(max(first, written.newest), last):
+                gap = f"its WAL of timeline {timeline} is damaged"
+            reached = last
+    except CommandError as error:
+        return Reading(written, str(error), failed=True)
+    return Reading(written, gap)
+
+
+def _take(wal: waldump.Wal, first: int, last: int, written: Written) -> None:
+    """Add the records between two positions to ``written``."""
+    begin, end, written.newest = first, first, 0
+    while end < last:
+        end = min(end + WINDOW_BYTES, last)
+        written.take_messages(wal.dump(begin, end, "--rmgr=LogicalMessage").stdout.splitlines())
+        written.take(wal.dump(begin, end, *RECORD_KINDS).stdout.splitlines())
+        # pg_waldump left out a record that crosses the end of the window, so the next window begins before it.
+        begin = max(begin, written.newest)
 
 
 def stretches(fork: int, names: t.Iterable[str], segment_bytes: int) -> list[tuple[int, int, int]]:
-    """The ranges of WAL to read, as timeline, begin and end.
+    """The ranges of WAL without a missing segment, as timeline, begin and end.
 
-    Each range ends at the segment in which the next timeline begins. That segment also holds the older timeline's WAL.
-    The older timeline's own file is ``.partial``, if it exists.
+    The segment in which a timeline begins also holds the older timeline's WAL. The older timeline's own file is
+    ``.partial``, if it exists.
     """
-    starts: dict[int, list[int]] = {}
-    for name in names:
-        if not name.endswith(".partial"):
-            starts.setdefault(int(name[:8], 16), []).append(start_of(name, segment_bytes))
-    found = []
-    end = 1 << 64
-    for timeline in sorted(starts, reverse=True):
-        first, last = min(starts[timeline]), max(starts[timeline]) + segment_bytes
-        begin, last = max(fork, first), min(last, end)
-        if begin < last:
-            found.append((timeline, begin, last))
-        end = min(end, first)
+    held = {(int(one[:8], 16), waldump.start_of(one, segment_bytes)) for one in names if not one.endswith(".partial")}
+    found: list[tuple[int, int, int]] = []
+    for timeline, first in sorted(held, reverse=True):
+        last = first + segment_bytes
+        if last <= fork or (found and last > found[-1][1]):
+            continue
+        if found and found[-1][:2] == (timeline, last):
+            last = found.pop()[2]
+        found.append((timeline, max(fork, first), last))
     return found[::-1]
 
 
@@ -275,15 +231,19 @@ def read_rows(
         _start(member, run)
         return rows_in(LocalServer(member["bin_dir"], SOCKET, member["port"], member["os_user"], run), written)
     except (CommandError, ValueError) as error:
-        raise UnknownError(
-            f"could not read the rows that only {member['name']} has: {error}",
-            changed=True,
-            next_step=f"repair this error on {member['name']}, then run the playbook rejoin again: it saves these rows."
-            " If these rows are not needed, run it with resilience_rejoin_keep=false instead",
-            next_playbook="rejoin",
-        ) from error
+        raise _unreadable(member, str(error)) from error
     finally:
         stop(run)
+
+
+def _unreadable(member: t.Mapping[str, t.Any], reason: str) -> UnknownError:
+    return UnknownError(
+        f"could not read the rows that only {member['name']} has: {reason}",
+        changed=True,
+        next_step=f"repair this error on {member['name']}, then run the playbook rejoin again: it saves these rows."
+        " If these rows are not needed, run it with resilience_rejoin_keep=false instead",
+        next_playbook="rejoin",
+    )
 
 
 def rows_in(server: LocalServer, written: Written) -> tuple[list[str], dict[str, dict[str, int]]]:

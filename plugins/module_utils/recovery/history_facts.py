@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts, diverged
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
     RECEIVER,
@@ -27,7 +27,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.histo
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstream import Primary
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import lost_repository
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import lost_repository, waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import serves
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import OTHER, Client, Stanza
 
@@ -98,7 +98,7 @@ def repositories(member: t.Mapping[str, t.Any], system_id: str, run: Runner, seg
     client, found = client_of(member, run), []
     for repo, answer in each_repository(lambda repo: _archived(client, client.info(repo), repo, system_id)).items():
         timeline, last = answer or (None, "")
-        lsn = diverged.start_of(last, segment_bytes) + segment_bytes if last and int(last[:8], 16) == timeline else 0
+        lsn = waldump.start_of(last, segment_bytes) + segment_bytes if last and int(last[:8], 16) == timeline else 0
         found.append(Witness(f"repository {repo}", REPOSITORY, timeline, lsn=lsn))
     return found
 

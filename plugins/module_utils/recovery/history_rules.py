@@ -148,7 +148,8 @@ def set_aside(
             meaning = "no synchronous standby had confirmed them, so only a session that waits for none saw them commit"
         else:
             meaning, verdict = "clients may have been told that they are committed", Verdict.UNKNOWN
-        lines.append(f"{_counted(one)}; {meaning}")
+        more = f", and maybe more, because {one['uncounted']}" if one.get("uncounted") else ""
+        lines.append(f"{_counted(one)}{more}; {meaning}")
     return Check("no_acknowledged_row_set_aside", verdict, ". ".join([*(lines or ["no row was set aside"]), *doubts]))
 
 

@@ -27,8 +27,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number, lsn_text
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import ARCHIVED
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.waldump import PAGE
 
 REPOSITORY = "/etc/fraiseql-resilience/repository.json"
 #: A member's restore_command finds WAL here that no repository has.
@@ -36,12 +37,9 @@ DELIVERED = Path("/var/lib/fraiseql-resilience/received-wal")
 #: In the same folder: the LSN that recovery must reach with this WAL. pg_receivewal may have started anew by then, so
 #: it cannot be asked again.
 REQUIRED = "required.json"
-PAGE = 8192
 #: PostgreSQL's largest segment. A larger file of a standby would fill the candidate's memory and disk.
 MOST_SEGMENT_BYTES = 2**30
 SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?")
-#: The position of a record in pg_waldump's output.
-RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
 #: Before PostgreSQL 16, pg_waldump names the first page without WAL only in this way.
 BAD_PAGE = re.compile(r"in log segment ([0-9A-F]{24}), offset (\d+)")
 COMMIT = re.compile(r"desc: (?:COMMIT|PREPARE)")
@@ -127,7 +125,7 @@ def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> d
             return {"timeline": None, "end_lsn": None, "commits": 0}
         _last, end = ends(newest, source.bin_dir, run=run)
         commits: int | None = 0
-        if lsn is not None and lsn_number(lsn) < newest[0].begin:
+        if lsn is not None and (lsn_number(lsn) < newest[0].begin or _damaged(newest, source, lsn_number(lsn), run)):
             commits = None
         elif lsn is not None:
             dump = _dump(newest, source.bin_dir, lsn_number(lsn), run, "--rmgr", "Transaction")
@@ -139,7 +137,7 @@ def measure(source: Source | None, timeline: int, lsn: str, most_bytes: int, *, 
     """The WAL that ``source`` has on ``timeline`` after ``lsn``, where the candidate's own WAL ends.
 
     :raises RefusedError: no repository has it, and it is more than ``most_bytes``.
-    :raises UnknownError: the source has WAL of a later timeline than the candidate.
+    :raises UnknownError: the source has WAL of a later timeline than the candidate, or its newest WAL is damaged.
     """
     if source is None:
         return {"holder": None, "ahead_bytes": 0, "end_lsn": None, "pieces": []}
@@ -157,9 +155,16 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
             next_step=f"start the member that was the primary on timeline {later}, then run this command again",
         )
     begin = lsn_number(lsn)
-    useful = contiguous([one for one in held if one.timeline == timeline and one.begin + one.size > begin])
+    useful = contiguous(written(one for one in held if one.timeline == timeline and one.begin + one.size > begin))
     if not useful:
         return nothing
+    if _damaged(useful, source, useful[-1].begin, run):
+        raise UnknownError(
+            f"it is unknown whether {source.name} has commits that the member to promote lacks: its WAL is damaged",
+            given=f"{useful[-1].path} on {source.host}",
+            next_step="if another host has this WAL, or its commits may be lost, move this file to another folder. Then"
+            " run this command again",
+        )
     last, end = ends(useful, source.bin_dir, run=run)
     if last is None or end is None or end <= begin:
         return nothing
@@ -189,13 +194,18 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
 
 def newest_segments(source: Source) -> list[Segment]:
     """The segments of the newest timeline, after their last gap."""
-    held = _held(source)
+    held = written(_held(source))
     return contiguous([one for one in held if one.timeline == held[-1].timeline])
 
 
 def _held(source: Source) -> list[Segment]:
     found = [one for one in segments(source.directory) if _is_segment_size(one.size)]
-    return [one for one in found if not source.recycles or diverged.begun(one.path, one.size)]
+    return written(found) if source.recycles else found
+
+
+def written(found: t.Iterable[Segment]) -> list[Segment]:
+    """Without the files that are only prepared. pg_receivewal, too, fills a new file with zeros first."""
+    return [one for one in found if waldump.begun(one.path, one.size)]
 
 
 def segments(directory: Path) -> list[Segment]:
@@ -235,23 +245,26 @@ def ends(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> tuple[int |
         last, end = last_record(done.stdout, done.stderr)
         if last is not None:
             if end is None and (page := BAD_PAGE.search(done.stderr)):
-                end = diverged.start_of(page[1], one.size) + int(page[2])
+                end = waldump.start_of(page[1], one.size) + int(page[2])
             return last, end or held[-1].begin + held[-1].size
     return None, None
 
 
 def _dump(held: t.Sequence[Segment], bin_dir: str, start: int, run: Runner, *options: str) -> Completed:
-    """pg_waldump ends with an error at the end of WAL. Its output until then is valid."""
-    with diverged.linked(one.path for one in held) as folder:
-        argv = [f"{bin_dir}/pg_waldump", "--path", folder, "--timeline", str(held[0].timeline), *options]
-        # Without an end, it waits five seconds for the next segment.
-        span = ["--end", lsn_text(held[-1].begin + held[-1].size), "--start", lsn_text(start)]
-        return run([*argv, *span], timeout=DUMP_SECONDS, check=False)
+    return _wal(held, bin_dir, run).dump(start, held[-1].begin + held[-1].size, *options)
+
+
+def _damaged(held: t.Sequence[Segment], source: Source, start: int, run: Runner) -> bool:
+    return _wal(held, source.bin_dir, run).is_damaged(start, held[-1].begin + held[-1].size)
+
+
+def _wal(held: t.Sequence[Segment], bin_dir: str, run: Runner) -> waldump.Wal:
+    return waldump.Wal(bin_dir, held[0].timeline, [one.path for one in held], held[0].size, DUMP_SECONDS, run)
 
 
 def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:
     """Where the last record in pg_waldump's output begins, and where it ends if the error message tells that."""
-    begun = RECORD.findall(dump)
+    begun = waldump.RECORD.findall(dump)
     if not begun:
         return None, None
     last = lsn_number(begun[-1])
@@ -263,9 +276,11 @@ def has_record(member: t.Mapping[str, t.Any], segment: str, require_lsn: str, *,
     """Whether the member has received the last record of a copy by now. The copy could then replace longer WAL."""
     source = standby(member)
     with owned_files.as_owner(source.directory / "segment", reading=True):
-        held = [one for one in _held(source) if one.name[:8] == segment[:8]]
+        held = contiguous([one for one in _held(source) if one.name[:8] == segment[:8]])
         start = lsn_number(require_lsn) - 1
-        return bool(held and RECORD.search(_dump(held, source.bin_dir, start, run, "--limit", "1").stdout))
+        if not held or start < held[0].begin:
+            return False
+        return bool(waldump.RECORD.search(_dump(held, source.bin_dir, start, run, "--limit", "1").stdout))
 
 
 def deliver(member: t.Mapping[str, t.Any], pieces: t.Sequence[t.Mapping[str, t.Any]], *, check_mode: bool) -> list[str]:

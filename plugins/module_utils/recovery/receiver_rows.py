@@ -24,14 +24,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 ROWS = "rows.jsonl"
 #: The playbook rejoin creates this file in a folder.
 REPORTED = "reported"
-#: High values, because the primary may have raised these settings since the backup. Recovery stops if the server has
-#: lower ones.
-SETTINGS = {
-    "max_connections": 1000,
-    "max_prepared_transactions": 1000,
-    "max_wal_senders": 100,
-    "max_worker_processes": 100,
-}
 #: Timeout in seconds for a command that reads or writes one small file.
 FILE_SECONDS = 60.0
 
@@ -65,7 +57,7 @@ def read(
     ):
         wal = one.folder / "received"
         wal.mkdir(mode=0o700)
-        own = _link([folder, folder.parent.parent], wal)
+        own = received_wal.written(_link([folder, folder.parent.parent], wal))
         newest = [segment for segment in own if segment.timeline == own[-1].timeline]
         last, _end = received_wal.ends(newest, place.bin_dir, run=run) if newest else (None, None)
         by_hand = f"look for committed rows in {folder} with pg_waldump, and remove this folder when no row is needed"
@@ -81,16 +73,18 @@ def read(
         request = scratch.Request(backup, last, own[-1].timeline, wal)
         scratch.demand_room(place, request)
         one.restore(request, timeout=deadline.left())
-        with scratch_server.started(one, SETTINGS, workers=1) as server:
+        with scratch_server.started(one, {}, workers=1) as server:
             server.await_answer(timeout=deadline.left())
             member = {"bin_dir": place.bin_dir, "os_user": place.user}
-            written = diverged.told(member, fork_lsn, [segment.path for segment in own], own[-1].size, run=run)
-            rows, _tables = diverged.rows_in(server.sql, written)
+            reading = diverged.told(member, fork_lsn, [segment.path for segment in own], own[-1].size, run=run)
+            if reading.gap:
+                raise UnknownError(f"the rows in {folder} cannot be listed: {reading.gap}", next_step=by_hand)
+            rows, _tables = diverged.rows_in(server.sql, reading.written)
     content = "".join(f"{row}\n" for row in rows)
     unfinished = folder / f"{ROWS}.new"
     run(["tee", str(unfinished)], timeout=FILE_SECONDS, user=place.user, stdin=content)
     run(["mv", str(unfinished), str(folder / ROWS)], timeout=FILE_SECONDS, user=place.user)
-    return len(rows) or (None if written.changing() or written.bare else 0)
+    return len(rows) or (None if reading.commits else 0)
 
 
 def _link(folders: t.Sequence[Path], wal: Path) -> list[received_wal.Segment]:

@@ -131,7 +131,7 @@ def witness(
     fork = own_history(remains, source)
     if fork is None:
         return None
-    commits = diverged.commits(member, fork.lsn, run=run)
+    commits = diverged.read(member, fork.lsn, run=run).commits
     return history_rules.Witness(member["name"], history_rules.MEMBER, remains.timeline or 0, commits)
 
 
@@ -212,17 +212,21 @@ def _stop(member: t.Mapping[str, t.Any], timeout: float, run: Runner) -> None:
 
 def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, run: Runner) -> dict[str, t.Any]:
     """Save what only the stopped member has, and describe it as the module's result does."""
-    nothing = {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
-    if not diverged.segments(member, fork_lsn, run=run):
-        return nothing
-    remains = look(member, run=run)
-    waited = remains.ended_as_primary and _waited(member, fork_lsn, run)
-    if kept := keep and diverged.keep(member, fork_lsn, run=run):
-        counted = dict(zip(nothing, kept, strict=True))
-    else:
-        commits = diverged.commits(member, fork_lsn, run=run)
-        counted = {**nothing, "kept_transactions": commits or 0, "kept_changes": commits != 0}
-    return {**counted, "fork_lsn": fork_lsn, "timeline": remains.timeline, "waited": waited}
+    if fork_lsn is None or not diverged.segments(member, fork_lsn, run=run):
+        return {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
+    remains, reading = look(member, run=run), diverged.read(member, fork_lsn, run=run)
+    waited = remains.ended_as_primary and _waited(member, fork_lsn, reading, run)
+    folder, rows = diverged.keep(member, fork_lsn, reading, run=run) if keep else (None, 0)
+    return {
+        "kept": folder,
+        "kept_transactions": reading.written.transactions if keep else reading.commits or 0,
+        "kept_rows": rows,
+        "kept_changes": reading.commits != 0,
+        "uncounted": reading.gap,
+        "fork_lsn": fork_lsn,
+        "timeline": remains.timeline,
+        "waited": waited,
+    }
 
 
 def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
@@ -240,7 +244,7 @@ def unreported() -> list[dict[str, t.Any]]:
     return list(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "[]"))
 
 
-def _waited(member: t.Mapping[str, t.Any], fork_lsn: str | None, run: Runner) -> bool:
+def _waited(member: t.Mapping[str, t.Any], fork_lsn: str, reading: diverged.Reading, run: Runner) -> bool:
     """Whether the member's commits after the fork waited for a synchronous standby, by its settings and its WAL."""
     # An earlier run has written commits of its own since then, when it read the rows.
     if earlier := [one["waited"] for one in unreported() if one["fork_lsn"] == fork_lsn]:
@@ -251,7 +255,7 @@ def _waited(member: t.Mapping[str, t.Any], fork_lsn: str | None, run: Runner) ->
         run([server[0], "-C", name, server[1]], timeout=10, user=member["os_user"], check=False).stdout.strip()
         for name in ("synchronous_standby_names", "synchronous_commit")
     )
-    return bool(names) and level not in ("off", "local") and not diverged.answered(member, fork_lsn, run=run)
+    return bool(names) and level not in ("off", "local") and not reading.answered
 
 
 def read_state() -> dict[str, t.Any]:

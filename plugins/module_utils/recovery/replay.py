@@ -5,7 +5,7 @@
 
 With hot standby, PostgreSQL cannot replay WAL from a time at which max_connections, or one of four other settings, was
 higher than now. Such WAL is replayed without hot standby, as in every verification of a backup. That costs a restart,
-so it is the second try.
+so it is the second try. Prepared transactions need their setting even then, so it is raised, and stays.
 """
 
 from __future__ import annotations
@@ -44,6 +44,7 @@ SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'f'
 """
 #: PostgreSQL logs this before it pauses or ends the recovery. The next line has the setting and its values.
 TOO_LOW = re.compile(r"because of insufficient parameter settings(?:\n.*DETAIL: +(.*))?")
+TOO_MANY_PREPARED = "maximum number of prepared transactions reached"
 #: Seconds for a start or a stop of the unit.
 UNIT_SECONDS = 600.0
 
@@ -66,6 +67,10 @@ class SettingTooLow(RecoveryDied):
     def __init__(self, reason: str) -> None:
         super().__init__([reason])
         self.reason = reason
+
+
+class TooManyPrepared(RecoveryDied):
+    """The WAL needs a higher max_prepared_transactions."""
 
 
 @dataclass(frozen=True)
@@ -103,19 +108,35 @@ def is_started(member: Member, *, run: Runner) -> bool:
 
 def recover(member: Member, *, timeout: float, run: Runner) -> tuple[bool, str | None]:
     """Start the member, and wait for the end of its recovery. Returns whether it was down, and what setting was low."""
-    log = _log(member, run)
-    started = start(member, run=run)
-    try:
-        await_end(member, timeout=timeout, run=run, log=log)
-    except SettingTooLow as error:
-        run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
-        # A restart follows, so clients must not come back before it.
-        _set(member, {"hot_standby": "off", "listen_addresses": ""})
+    down = not is_started(member, run=run)
+    low = _replay(member, lambda log: await_end(member, timeout=timeout, run=run, log=log), run)
+    return down or bool(low), "; ".join(low) or None
+
+
+def _replay(member: Member, wait: t.Callable[[ServerLog], object], run: Runner) -> list[str]:
+    """Start the member and ``wait``, again if another setting helps. Returns what was too low."""
+    low: list[str] = []
+    while True:
         log = _log(member, run)
         start(member, run=run)
-        await_end(member, timeout=timeout, run=run, log=log)
-        return True, error.reason
-    return started, None
+        try:
+            wait(log)
+            return low
+        except SettingTooLow as error:
+            reason, higher = error.reason, {}
+        except TooManyPrepared:
+            # Replay has written the setting of that time into the control file.
+            if (control := controldata_facts.read(vars(member), run=run)) is None:
+                raise
+            needed = str(control.max_prepared_transactions)
+            reason = f"the WAL needs max_prepared_transactions = {needed}, which stays in postgresql.auto.conf"
+            higher = {"max_prepared_transactions": needed}
+        if reason in low:
+            raise RecoveryDied(fatal_lines(log.read()))
+        low.append(reason)
+        run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
+        # A restart follows, so clients must not come back before it.
+        _set(member, {"hot_standby": "off", "listen_addresses": "", **higher})
 
 
 def await_end(member: Member, *, timeout: float, run: Runner, log: ServerLog | None = None) -> None:
@@ -138,7 +159,7 @@ def await_end(member: Member, *, timeout: float, run: Runner, log: ServerLog | N
         if low := TOO_LOW.search(text):
             raise SettingTooLow(low[1] or low[0])
         if state != "paused":
-            raise RecoveryDied(fatal_lines(text))
+            raise _death(text)
         raise UnknownError(
             f"the recovery on {member.name} cannot end, because its replay is paused: {' | '.join(fatal_lines(text))}",
             changed=True,
@@ -169,8 +190,16 @@ def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) ->
     :raises RecoveryDied: the server stopped earlier.
     """
     _set(member, {"hot_standby": "off", "recovery_target_lsn": lsn, "recovery_target_action": "shutdown"})
-    log, settle, masked = _log(member, run), Deadline(5), fencing.is_masked(vars(member), run)
-    start(member, run=run)
+    masked = fencing.is_masked(vars(member), run)
+    _replay(member, lambda log: _await_checkpoint(member, lsn, log, timeout, run), run)
+    run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
+    if masked:  # With Patroni, the unit stays masked.
+        run(["systemctl", "mask", member.unit], timeout=10)
+    demotion.forget_target(Path(member.data_dir))
+
+
+def _await_checkpoint(member: Member, lsn: str, log: ServerLog, timeout: float, run: Runner) -> None:
+    settle = Deadline(5)
 
     def passed() -> bool | None:
         if is_started(member, run=run):
@@ -179,14 +208,14 @@ def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) ->
         if control is not None and control.shut_down and lsn_number(control.checkpoint_lsn) >= lsn_number(lsn):
             return True
         if settle.expired() and _unit_state(member, run) in demotion.DOWN:
-            raise RecoveryDied(fatal_lines(log.read()))
+            raise _death(log.read())
         return None
 
     poll(passed, timeout=timeout, interval=POLL_SECONDS, what=f"{member.name} has replayed WAL up to {lsn}")
-    run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
-    if masked:  # With Patroni, the unit stays masked.
-        run(["systemctl", "mask", member.unit], timeout=10)
-    demotion.forget_target(Path(member.data_dir))
+
+
+def _death(log: str) -> RecoveryDied:
+    return (TooManyPrepared if TOO_MANY_PREPARED in log else RecoveryDied)(fatal_lines(log))
 
 
 def last_commit(member: Member, *, run: Runner) -> float | None:

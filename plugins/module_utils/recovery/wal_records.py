@@ -83,7 +83,7 @@ class Written:
 
     ``committed``: time of commit as text, by 32-bit transaction id. Subtransactions are included.
     ``changes``: number of records of each kind, by transaction and relation. A record may insert several rows.
-    ``bare``: committed transactions without another record here. They may have changed rows before this range.
+    ``only_committed``: transactions without another record here. They may have changed rows before this range.
     ``newest``: where the newest record that was read begins. This record and older ones are not counted again.
     """
 
@@ -91,7 +91,7 @@ class Written:
     changes: dict[int, dict[Relation, Counter[str]]] = field(
         default_factory=lambda: defaultdict(lambda: defaultdict(Counter))
     )
-    bare: set[int] = field(default_factory=set)
+    only_committed: set[int] = field(default_factory=set)
     waits: Waits = field(default_factory=Waits)
     transactions: int = 0
     newest: int = 0
@@ -140,7 +140,7 @@ class Written:
         xids = ended(record)
         self.committed.update(dict.fromkeys(xids, when[0] if when else ""))
         if self._seen.isdisjoint(xids):
-            self.bare.add(xids[0])
+            self.only_committed.add(xids[0])
 
     def _change(self, record: re.Match[str]) -> None:
         self._seen.add(int(record["xid"]))

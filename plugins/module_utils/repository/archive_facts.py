@@ -17,8 +17,9 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client, Stanza
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import (
     ARCHIVED,
@@ -27,8 +28,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import End, Holdings, Target
 
-#: Lines of pg_waldump: the LSN of a record, and the time of a commit or abort.
-RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
 ENDED = re.compile(
     r"desc: (?:COMMIT|ABORT|COMMIT_PREPARED|ABORT_PREPARED) .*?(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d+) UTC"
 )
@@ -93,7 +92,7 @@ class ArchivedWal:
         with tempfile.TemporaryDirectory(prefix="resilience-wal-") as directory:
             file = Path(directory) / name
             fetch(self._client, self._chain.repo, self._paths[name], file)
-            return waldump(self._client.run, file, self._bin_dir, self._client.timeout, manager)
+            return dump(self._client.run, file, self._bin_dir, self._client.timeout, manager)
 
 
 def holdings(client: Client, stanza: Stanza, repo: int, bin_dir: str | None, timeline: int | None = None) -> Holdings:
@@ -178,23 +177,15 @@ def fetch(client: Client, repo: int, path: str, file: Path) -> None:
     )
 
 
-def waldump(run: Runner, file: Path, bin_dir: str, timeout: float, manager: str | None = None) -> str:
-    """Return pg_waldump's output for one segment. Exit code 1 is no error: the last page of the segment is not full."""
+def dump(run: Runner, file: Path, bin_dir: str, timeout: float, manager: str | None = None) -> str:
+    """Return pg_waldump's output for one segment."""
     only = [f"--rmgr={manager}"] if manager else []
-    done = run([f"{bin_dir}/pg_waldump", *only, str(file)], timeout=timeout, check=False)
-    if done.rc not in (0, 1):
-        raise CommandError(
-            f"pg_waldump crashed or was killed while it read WAL segment {file.name}",
-            argv=done.argv,
-            rc=done.rc,
-            stderr=done.stderr,
-        )
-    return done.stdout
+    return waldump.read([f"{bin_dir}/pg_waldump", *only, str(file)], timeout=timeout, run=run).stdout
 
 
 def parse_dump(text: str) -> End:
     """Return the last record of pg_waldump's output, and its last commit or abort."""
-    records, ended = RECORD.findall(text), commits(text)
+    records, ended = waldump.RECORD.findall(text), commits(text)
     last = lsn_number(records[-1]) if records else None
     return End(last, max(moment for _lsn, moment in ended), ended[-1][0]) if ended else End(last)
 
@@ -204,7 +195,7 @@ def commits(text: str) -> list[tuple[int, float]]:
     return [
         (lsn_number(record[1]), datetime.fromisoformat(ended[1][:26]).replace(tzinfo=timezone.utc).timestamp())
         for line in text.splitlines()
-        if (ended := ENDED.search(line)) and (record := RECORD.search(line))
+        if (ended := ENDED.search(line)) and (record := waldump.RECORD.search(line))
     ]
 
 
@@ -217,5 +208,7 @@ def stops(text: str, target: Target) -> list[int]:
         xid = int(target.value) % 2**32
         wanted = re.compile(rf"tx: +{xid}, .* desc: (COMMIT|ABORT) |desc: (COMMIT|ABORT)_PREPARED {xid}:")
     return [
-        lsn_number(found[1]) for line in text.splitlines() if wanted.search(line) and (found := RECORD.search(line))
+        lsn_number(found[1])
+        for line in text.splitlines()
+        if wanted.search(line) and (found := waldump.RECORD.search(line))
     ]

@@ -188,7 +188,7 @@ def _dump(order: Order, client: Client, place: scratch.Place, name: str | None) 
         for file in client.files(order.repo, folder, recurse=False):
             if file.startswith(f"{name}-"):
                 archive_facts.fetch(client, order.repo, f"{folder}/{file}", Path(directory) / name)
-                return archive_facts.waldump(client.run, Path(directory) / name, place.bin_dir, client.timeout)
+                return archive_facts.dump(client.run, Path(directory) / name, place.bin_dir, client.timeout)
     return ""
 
 

@@ -37,6 +37,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, receiver_fork
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import parse_history
 
 DESCRIPTOR = "/etc/fraiseql-resilience/repository.json"
@@ -237,14 +238,16 @@ class Receiver:
 
     def record_at(self, segment: receiver_fork.Held, position: int) -> bool:
         """Whether a whole record begins at ``position``. A killed primary may leave half of an unconfirmed record."""
+        size = segment.path.stat().st_size
+        end = waldump.start_of(segment.path.name, size) + size
         with tempfile.TemporaryDirectory(prefix="look-", dir=self.directory) as folder:
             # pg_waldump does not recognize the name of a segment that is still being received.
             (Path(folder) / segment.path.name[:24]).symlink_to(segment.path)
             argv = [
                 str(Path(self.program).with_name("pg_waldump")), f"--path={folder}", f"--timeline={segment.timeline}",
-                f"--start={lsn_text(position)}", "--limit=1",
+                f"--start={lsn_text(position)}", f"--end={lsn_text(end)}", "--limit=1",
             ]  # fmt: skip
-            return "lsn:" in run(argv, timeout=RECORD_TIMEOUT, check=False).stdout
+            return "lsn:" in waldump.read(argv, timeout=RECORD_TIMEOUT, run=run).stdout
 
     def mend(self, answer: Answer, slot: list[str], complaint: str) -> None:
         """Remove what would make the primary refuse each further stream."""

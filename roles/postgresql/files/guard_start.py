@@ -40,6 +40,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     received_wal,
     restore,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
 #: Root writes here why this member may start although a newer timeline exists. The reason counts for one start.
@@ -143,7 +144,7 @@ def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[
     except (OSError, ResilienceError) as error:
         say(f"only whole segments of this member's WAL are compared, because its end cannot be read: {error}")
     size, last = control.wal_segment_bytes, diverged.segments(member, control.checkpoint_lsn, run=run)
-    return timeline, max((diverged.start_of(one.name, size) for one in last), default=0) + size
+    return timeline, max((waldump.start_of(one.name, size) for one in last), default=0) + size
 
 
 def outdated(member: Member, end: int, further: t.Sequence[history_rules.Witness]) -> str:

@@ -64,9 +64,10 @@ class Site:
         self.asked: list[list[str]] = []
 
     def run(self, argv: t.Sequence[str], **_more: t.Any) -> Completed:
-        self.asked.append(sorted(path.name for path in Path(argv[2]).iterdir()))
-        out, err = self.dumps.get(argv[-1], ("", "pg_waldump: error: could not find a valid record after " + argv[-1]))
-        return Completed(tuple(argv), 1, out, err, 0.0)
+        self.asked.append(sorted(path.name for path in Path(argv[1].removeprefix("--path=")).iterdir()))
+        start = argv[-1].removeprefix("--start=")
+        out, err = self.dumps.get(start, ("", f"pg_waldump: error: could not find a valid record after {start}"))
+        return Completed(tuple(argv), 1 if err else 0, out, err, 0.0)
 
     def act(self, state: str, **more: t.Any) -> dict[str, t.Any]:
         self.repository.write_text(
@@ -115,8 +116,10 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Site:
     return made
 
 
-def wal(seed: int, used: int = SIZE) -> bytes:
-    return random.Random(seed).randbytes(used) + bytes(SIZE - used)
+def wal(before: int, used: int = SIZE) -> bytes:
+    """The segment after the one with the number ``before``."""
+    header = struct.pack("=8xQ", (before + 1) * SIZE)
+    return (header + random.Random(before).randbytes(used - len(header))).ljust(SIZE, b"\0")
 
 
 @pytest.mark.parametrize("version", [15, 17])
@@ -126,7 +129,7 @@ def test_extra_wal_of_the_receiver_is_measured_in_bytes(site: Site, version: int
     found = site.act("measured")
     assert (found["ahead_bytes"], found["end_lsn"], found["require_lsn"]) == (0x278, "0/20378", "0/20351")
     assert "packed" not in found, "WAL is data, and a plain answer is shown"
-    assert site.asked == [["000000030000000000000002"]], "pg_waldump does not know .partial"
+    assert site.asked[-1] == ["000000030000000000000002"], "pg_waldump does not know .partial"
 
 
 @pytest.mark.parametrize("lsn", ["0/20378", "0/20400", "0/30000"])
@@ -199,7 +202,7 @@ def test_older_timelines_do_not_count(site: Site) -> None:
 
 def test_a_full_segment_without_an_error_is_complete(site: Site) -> None:
     (site.directory / "000000030000000000000002").write_bytes(wal(1))
-    site.dumps["0/20000"] = (record("0/2FFD0"), 'pg_waldump: error: could not find file "000000030000000000000003"')
+    site.dumps["0/20000"] = (record("0/2FFD0"), "")
     assert site.act("measured")["end_lsn"] == "0/30000"
 
 
@@ -240,8 +243,8 @@ def test_a_partial_segment_of_the_lost_primary_is_copied(site: Site) -> None:
 
 
 def test_wal_before_a_gap_comes_from_the_repository(site: Site) -> None:
-    for name in ("000000030000000000000002", "000000030000000000000004.partial"):
-        (site.directory / name).write_bytes(wal(1))
+    (site.directory / "000000030000000000000002").write_bytes(wal(1))
+    (site.directory / "000000030000000000000004.partial").write_bytes(wal(3))
     site.dumps["0/40000"] = (record("0/40350"), ends_at("0/40378"))
     assert [piece["segment"] for piece in received_wal.unpacked(site.act("taken")["packed"])] == [
         "000000030000000000000004"

@@ -26,6 +26,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     demotion,
     diverged,
     fencing,
+    history_rules,
     rejoin,
     restore,
     server_log,
@@ -40,6 +41,7 @@ Latest checkpoint location:           {checkpoint}
 Latest checkpoint's TimeLineID:       1
 Minimum recovery ending location:     {minimum}
 Min recovery ending loc's timeline:   0
+max_prepared_xacts setting:           0
 Bytes per WAL segment:                16777216
 Data page checksum version:           1
 """
@@ -371,12 +373,12 @@ def test_a_record_at_the_border_of_two_parts_is_read(host: Host, monkeypatch: py
     records = [(number, 0x5000148 + number * 60) for number in range(1, 40)]
 
     def waldump(argv: t.Sequence[str], **_more: t.Any) -> Completed:
-        begin, end = (int(word.rpartition("/")[2], 16) for word in argv if word.startswith(("--start=", "--end=")))
+        end, begin = (int(word.rpartition("/")[2], 16) for word in argv if word.startswith(("--start=", "--end=")))
         lines = [line.format(*one) for one in records if begin <= one[1] and one[1] + 60 <= end]
         return Completed(tuple(argv), 0, "\n".join(lines), "", 0.0)
 
     monkeypatch.setattr(diverged, "stretches", lambda *_given: [(1, 0x5000148, 0x5000148 + 41 * 60)])
-    found = diverged.told(host.member, "0/5000148", [host.data / "x"], 2**24, run=waldump)
+    found = diverged.told(host.member, "0/5000148", [], 2**24, run=waldump).written
     assert sorted(found.committed) == list(range(1, 40))
 
 
@@ -388,6 +390,15 @@ def test_each_timeline_is_read_up_to_the_segment_with_its_fork() -> None:
     assert diverged.stretches(0x6000200, [names[2], f"{names[2]}.partial", *newer], 2**24) == [(2, 0x6000200, last)]
 
 
+def test_a_missing_segment_hides_commits_but_not_the_rows_of_the_others(host: Host) -> None:
+    host.segment("000000010000000000000005")
+    host.segment("000000010000000000000007")
+    host.told = TOLD
+    answer = module.act(host.given(), check_mode=False)
+    assert (answer["kept_rows"], answer["waited"]) == (2, False)
+    assert answer["uncounted"] == "its WAL before 0/7000000 is missing"
+
+
 def test_data_with_unreadable_rows_are_not_overwritten(host: Host) -> None:
     host.segment("000000010000000000000005")
     host.told, host.reading_fails = TOLD, True
@@ -395,6 +406,24 @@ def test_data_with_unreadable_rows_are_not_overwritten(host: Host) -> None:
         module.act(host.given(), check_mode=False)
     assert error.value.next_variables is None, "a copied command would give these rows up"
     assert host.done == ["masked", "read"]
+
+
+def test_wal_that_cannot_be_read_is_no_proof_that_nothing_was_committed(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def run(argv: t.Sequence[str], **more: t.Any) -> Completed:
+        if argv[0].endswith("pg_waldump"):
+            return Completed(tuple(argv), 1, "", "pg_waldump: error: could not read from file: Input/output error", 0.0)
+        return host.run(argv, **more)
+
+    monkeypatch.setattr(module, "run", run)
+    host.segment("000000010000000000000005")
+    with pytest.raises(UnknownError, match=r"could not read the rows .* Input/output error"):
+        module.act(host.given(), check_mode=False)
+    assert host.done == ["masked"]
+    given_up = module.act(host.given(keep_diverged=False), check_mode=False)
+    check = history_rules.set_aside([{**given_up, "name": "pg-a1"}], [], {}, "", [])
+    assert check.verdict == "unknown" and "maybe more, because pg_waldump cannot read" in check.reason
 
 
 def test_without_space_for_that_wal_the_rejoin_is_refused_before_any_change(

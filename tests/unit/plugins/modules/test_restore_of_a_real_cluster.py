@@ -41,6 +41,7 @@ pytestmark = [
     pytest.mark.acceptance,
     pytest.mark.skipif(real.REASON is not None, reason=real.REASON or ""),
 ]
+CLOSED = "SELECT sourcefile LIKE '%.auto.conf' FROM pg_settings WHERE name = 'listen_addresses' AND setting = ''"
 
 
 class Site:
@@ -94,8 +95,8 @@ class Site:
         client = Client(command.run, real.STANZA, self.user)
         restore.restore(restore.Place.of(vars(member)), request, client, 120, command.run)
 
-    def recover(self, kind: str, value: str = "") -> dict[str, t.Any]:
-        found = self.window(kind, value)["target"]
+    def recover(self, kind: str, value: str = "", **target: t.Any) -> dict[str, t.Any]:
+        found = self.window(kind, value, **target)["target"]
         self.cluster.control("data", "stop")
         self.restore(restore.Request(kind, value, False, found["timeline"], found["repo"], found["set"], keep=False))
         return recovery_end.end_recovery(self.member(), None, 120)
@@ -206,7 +207,7 @@ def test_wal_of_a_time_with_a_higher_setting_is_replayed(
     site: Site, in_backup: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """PostgreSQL pauses at such WAL. If the backup is from that time, too, PostgreSQL does not start."""
-    cluster, standby = site.cluster, site.member("standby")
+    cluster = site.cluster
     cluster.control("data", "restart", f"--log={cluster.folder}/data.log", "--options=-c max_connections=400")
     site.note("high")
     label = cluster.backup(1, "incr") if in_backup else site.labels[0]
@@ -214,39 +215,40 @@ def test_wal_of_a_time_with_a_higher_setting_is_replayed(
         site.run(["systemctl", verb, "data"])
     cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
 
-    closed = "SELECT sourcefile LIKE '%.auto.conf' FROM pg_settings WHERE name = 'listen_addresses' AND setting = ''"
     promoted, last_commit = [], replay.last_commit
 
     def watched(member: replay.Member, run: command.Runner) -> float | None:
-        promoted.append(cluster.sql(closed))
+        promoted.append(cluster.sql(CLOSED))
         return last_commit(member, run=run)
 
     monkeypatch.setattr(replay, "last_commit", watched)
     ended = site.recover("time", site.note("low"))
-    assert (promoted, cluster.sql(closed)) == (["t"], "f"), "clients only come back after the restart"
+    assert (promoted, cluster.sql(CLOSED)) == (["t"], "f"), "clients only come back after the restart"
     assert "max_connections = 100 is a lower setting" in ended["low_setting"] and "400" in ended["low_setting"]
     assert site.notes() == "high low"
     assert cluster.sql("SELECT count(*) FROM pg_settings WHERE pending_restart") == "0"
     assert cluster.sql("SHOW hot_standby") == "on"
 
+    assert standby_from(site, label, ended, monkeypatch) == "3"
+
+
+def standby_from(site: Site, label: str, ended: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch) -> str:
+    """Build a standby as the playbook does, and wait until it has a new row. Returns the number of its rows."""
+    standby = site.member("standby")
     site.note("new")
-    cluster.archive()
+    site.cluster.archive()
     monkeypatch.setenv("PGBACKREST_PG1_PATH", standby.data_dir)
     site.restore(restore.Request("standby", repo=1, set=label, keep=False), "standby")
     replay.pass_checkpoint(standby, ended["checkpoint_lsn"], timeout=120, run=site.run)
-    cluster.control("standby", "start", f"--log={standby.log_file}", f"--options=-p {standby.port}")
+    site.cluster.control("standby", "start", f"--log={standby.log_file}", f"--options=-p {standby.port}")
     server = LocalServer.of(vars(standby), command.run)
-    poll(
-        lambda: server.value("SELECT count(*) FROM public.notes") == "3" or None,
-        timeout=30,
-        interval=0.1,
-        what="it replays",
-    )
+    assert server.value(CLOSED) != "t"
+    rows = "SELECT count(*) FROM public.notes HAVING bool_or(note = 'new')"
+    return poll(lambda: server.value(rows) or None, timeout=30, interval=0.1, what="it replays")
 
 
-def objections(site: Site, moment: str) -> list[str]:
-    """Restore to a time. Returns the reasons of the checks that do not pass."""
-    recovery = site.recover("time", moment)
+def objections(site: Site, moment: str, recovery: dict[str, t.Any]) -> list[str]:
+    """The reasons of the checks that do not pass after a restore to this time."""
     Accounts(LocalServer.of(vars(site.member()), command.run), timeout=60, check_mode=False).reader()
     restored = serving_facts.read(vars(site.member()), run=command.run)
     before = restore_promise_rules.Before({}, {"type": "time", "target": moment}, {}, {}, {}, "ready", "")
@@ -259,20 +261,28 @@ def test_a_time_just_before_a_drop_database_does_not_pass(site: Site) -> None:
     site.cluster.sql("CREATE DATABASE shop")
     moment = site.note("before the drop")
     site.cluster.sql("DROP DATABASE shop")
-    [reason] = objections(site, moment)
+    [reason] = objections(site, moment, site.recover("time", moment))
     assert "DROP DATABASE" in reason and "shop" in reason
 
 
-def test_a_transaction_that_is_prepared_again_does_not_pass(site: Site) -> None:
-    site.cluster.sql("ALTER SYSTEM SET max_prepared_transactions = 2")
-    site.run(["systemctl", "restart", "data"])
-    site.cluster.backup(1, "incr")
-    site.cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
-    site.cluster.sql("BEGIN; CREATE TABLE doubtful (); PREPARE TRANSACTION 'order-17'")
+@pytest.mark.parametrize("in_backup", [False, True])
+def test_a_transaction_that_is_prepared_again_does_not_pass(
+    site: Site, in_backup: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """No restored file has the setting that prepared transactions need."""
+    cluster, label = site.cluster, site.labels[0]
+    for most in (1, 2):
+        cluster.control("data", "restart", f"--log={cluster.folder}/data.log", f"-o-cmax_prepared_transactions={most}")
+        cluster.sql(f"BEGIN; CREATE TABLE doubtful_{most} (); PREPARE TRANSACTION 'order-{most}'")
+        if in_backup and most == 1:
+            label = cluster.backup(1, "incr")
     moment = site.note("prepared")
-    site.cluster.sql("COMMIT PREPARED 'order-17'")
-    [reason] = objections(site, moment)
-    assert "'order-17' in database postgres" in reason
+    cluster.sql("COMMIT PREPARED 'order-2'")
+    ended = site.recover("time", moment, set=label)
+    [reason] = objections(site, moment, ended)
+    assert "'order-2' in database postgres" in reason
+    assert "max_prepared_transactions = 2, which stays" in ended["low_setting"]
+    assert standby_from(site, label, ended, monkeypatch) == "2"
 
 
 @pytest.mark.reported("ha-16")

@@ -292,7 +292,7 @@ def test_a_standby_knows_from_its_disk_which_wal_it_has(pair: Pair) -> None:
     for number in range(200, 256):
         with (pair.folder / f"standby/pg_wal/0000000100000000{number:08X}").open("wb") as file:
             file.truncate(2**24)
-    assert diverged.commits(member, before, run=run) == 1
+    assert diverged.read(member, before, run=run).commits == 1
     held = received_wal.on_disk(member, before, run=run)
     assert (held["timeline"], held["commits"]) == (1, 1)
     assert received_wal.on_disk(member, held["end_lsn"], run=run)["commits"] == 0

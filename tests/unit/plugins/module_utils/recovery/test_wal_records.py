@@ -109,7 +109,7 @@ def test_a_commit_without_another_record_may_have_changed_rows_before() -> None:
     found.take_messages([ended(741, "MESSAGE transactional").replace("Transaction", "LogicalMessage")])
     found.take([heap(743, "LOCK off: 1"), ended(742, f"COMMIT {WHEN}; subxacts: 743")])
     found.take(ended(xid, f"COMMIT {WHEN}") for xid in (740, 741))
-    assert found.bare == {740}
+    assert found.only_committed == {740}
 
 
 def test_other_output_is_ignored() -> None:

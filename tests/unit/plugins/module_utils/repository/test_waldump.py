@@ -1,0 +1,134 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No reader of WAL takes a failure of pg_waldump for the end of that WAL. With a real PostgreSQL's files."""
+
+from __future__ import annotations
+
+import shutil
+import typing as t
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+import real_cluster as real
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged, received_wal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts, waldump
+
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(real.REASON is not None, reason=real.REASON or "")]
+SIZE = 2**24
+
+
+@dataclass(frozen=True)
+class Crashed:
+    """A killed primary. After ``fork``, it wrote a long transaction that it rolled back, and one that it committed."""
+
+    member: dict[str, t.Any]
+    fork: str
+    segment: Path
+    whole: bytes
+
+    def overwrite(self, position: int, content: bytes) -> None:
+        with self.segment.open("r+b") as file:
+            file.seek(position % SIZE)
+            file.write(content)
+
+
+@pytest.fixture(scope="module")
+def killed() -> t.Iterator[Crashed]:
+    with real.real_cluster() as cluster:
+        cluster.sql("CREATE TABLE notes (n int); SELECT pg_switch_wal(); INSERT INTO notes VALUES (0)")
+        fork, name = cluster.sql("SELECT lsn, pg_walfile_name(lsn) FROM pg_current_wal_insert_lsn() lsn").split("|")
+        cluster.sql("BEGIN; INSERT INTO notes SELECT generate_series(1, 2000); ROLLBACK")
+        cluster.sql("INSERT INTO notes VALUES (1)")
+        cluster.kill()
+        data = cluster.folder / "data"
+        member = {"name": "pg-a1", "bin_dir": str(cluster.bin), "data_dir": str(data), "os_user": real.become_user()}
+        yield Crashed(member, fork, data / "pg_wal" / name, (data / "pg_wal" / name).read_bytes())
+
+
+@pytest.fixture
+def crashed(killed: Crashed) -> Crashed:
+    killed.segment.write_bytes(killed.whole)
+    return killed
+
+
+def test_the_end_of_wal_after_a_crash_is_no_gap(crashed: Crashed) -> None:
+    reading = diverged.read(crashed.member, crashed.fork, run=command.run)
+    assert (reading.commits, reading.gap) == (1, "")
+
+
+@pytest.mark.parametrize("pages", [1, 5, 10])
+def test_wal_that_ends_within_a_record_has_no_gap(crashed: Crashed, pages: int) -> None:
+    crashed.overwrite(pages * waldump.PAGE, bytes(SIZE - pages * waldump.PAGE))
+    reading = diverged.read(crashed.member, crashed.fork, run=command.run)
+    assert (reading.commits, reading.gap) == (0, "")
+
+
+@pytest.mark.parametrize(("offset", "byte", "length"), [(0, 255, 1), (20_000, 255, 64), (20_000, 0, 40_000)])
+def test_damage_before_a_commit_is_a_gap(crashed: Crashed, offset: int, byte: int, length: int) -> None:
+    crashed.overwrite(lsn_number(crashed.fork) + offset, bytes([byte]) * length)
+    reading = diverged.read(crashed.member, crashed.fork, run=command.run)
+    assert (reading.commits, reading.answered, reading.failed) == (None, True, False)
+    assert received_wal.on_disk(crashed.member, crashed.fork, run=command.run)["commits"] is None
+    with pytest.raises(UnknownError, match="its WAL is damaged"):
+        READERS["lead"](crashed, command.run)
+
+
+def test_a_segment_without_its_first_page_is_not_taken_for_an_unused_one(crashed: Crashed) -> None:
+    crashed.overwrite(0, bytes(waldump.PAGE))
+    assert diverged.segments(crashed.member, crashed.fork, run=command.run) == [crashed.segment]
+    assert diverged.read(crashed.member, crashed.fork, run=command.run).commits is None
+
+
+def test_wal_that_grows_while_it_is_read_is_not_damaged(crashed: Crashed) -> None:
+    crashed.overwrite(waldump.PAGE, bytes(SIZE - waldump.PAGE))
+
+    def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
+        done = command.run(argv, **more)
+        if "--quiet" in argv:
+            crashed.overwrite(0, crashed.whole)
+        return done
+
+    assert diverged.read(crashed.member, crashed.fork, run=run).gap == ""
+
+
+def test_a_file_that_is_cut_off_is_no_end_of_wal(crashed: Crashed) -> None:
+    crashed.segment.write_bytes(crashed.whole[: 4 * waldump.PAGE])
+    reading = diverged.read(crashed.member, crashed.fork, run=command.run)
+    assert (reading.commits, reading.failed) == (None, True)
+
+
+READERS: dict[str, t.Callable[[Crashed, command.Runner], object]] = {
+    "end": lambda one, run: received_wal.on_disk(one.member, None, run=run),
+    "lead": lambda one, run: received_wal.measure(received_wal.standby(one.member), 1, one.fork, SIZE, run=run),
+    "record": lambda one, run: received_wal.has_record(one.member, one.segment.name, one.fork, run=run),
+    "archive": lambda one, run: archive_facts.dump(run, one.segment, one.member["bin_dir"], 60),
+}
+
+
+@pytest.mark.parametrize("reader", READERS)
+@pytest.mark.parametrize("failure", ['exec "$0" --limit=none', "kill -KILL $$"])
+def test_a_failure_of_pg_waldump_is_an_error(crashed: Crashed, reader: str, failure: str) -> None:
+    def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
+        return command.run(["sh", "-c", failure, *argv], **more)
+
+    assert READERS[reader](crashed, command.run)
+    with pytest.raises(CommandFailed, match="pg_waldump cannot read"):
+        READERS[reader](crashed, run)
+
+
+def test_a_file_that_pg_receivewal_has_only_prepared_hides_no_wal(crashed: Crashed, tmp_path: Path) -> None:
+    """pg_waldump ends at once if it meets such a file first. The order of a folder is by chance, so there are many."""
+    shutil.copy(crashed.segment, tmp_path)
+    for number in range(1, 20):
+        with (tmp_path / f"{int(crashed.segment.name, 16) + number:024X}.partial").open("wb") as file:
+            file.truncate(SIZE)
+    source = received_wal.Source("receiver", tmp_path, crashed.member["bin_dir"])
+    ahead = received_wal.measure(source, 1, crashed.fork, SIZE, run=command.run)
+    assert ahead["end_lsn"] == received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"]
+    assert ahead["end_lsn"] == lsn_text(lsn_number(crashed.fork) + ahead["ahead_bytes"])
