@@ -21,6 +21,7 @@ COMMIT_TIME = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)? [^\s;]+")
 SUBTRANSACTIONS = re.compile(r"subxacts: ([\d ]+)")
 RUNNING = re.compile(r"; \d+ xacts:([\d ]+)")
 PREPARED = re.compile(r"^ (\d+):")
+OWN_MESSAGE = ' transactional, prefix "resilience";'
 #: What a heap record does to rows, by the first word of its description.
 CHANGES = {
     "INSERT": "inserted",
@@ -83,7 +84,7 @@ class Written:
 
     ``committed``: time of commit as text, by 32-bit transaction id. Subtransactions are included.
     ``changes``: number of records of each kind, by transaction and relation. A record may insert several rows.
-    ``only_committed``: transactions without another record here. They may have changed rows before this range.
+    ``only_committed``: transactions that changed no row here. They may have changed rows before this range.
     ``newest``: where the newest record that was read begins. This record and older ones are not counted again.
     """
 
@@ -110,12 +111,12 @@ class Written:
                 self._change(record)
 
     def take_messages(self, lines: t.Iterable[str]) -> None:
-        """Read logical messages, before their commits. Health checks commit them without any row.
+        """Read logical messages, before their commits. The collection commits its own without any row.
 
         Every role can write lines of its own into a message's prefix, so these lines never go to :meth:`take`.
         """
         records = filter(None, map(RECORD.match, lines))
-        self._seen.update(int(record["xid"]) for record in records if record["rmgr"] == "LogicalMessage")
+        self._seen.update(int(record["xid"]) for record in records if record["rest"].startswith(OWN_MESSAGE))
 
     def by_relation(self) -> dict[Relation, Counter[str]]:
         """What committed transactions changed, by relation."""
@@ -143,7 +144,8 @@ class Written:
             self.only_committed.add(xids[0])
 
     def _change(self, record: re.Match[str]) -> None:
-        self._seen.add(int(record["xid"]))
+        if not record["what"].startswith("LOCK"):
+            self._seen.add(int(record["xid"]))
         kind = CHANGES.get(record["what"].split("+")[0])
         relation = RELATION.search(record["rest"])
         if kind is not None and relation is not None:

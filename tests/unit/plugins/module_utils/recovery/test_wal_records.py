@@ -104,12 +104,13 @@ def test_a_commit_is_answered_if_it_no_longer_runs_on_the_same_server(later: lis
     assert written(commit, *(ended(0, one) for one in later)).waits.answered == answered
 
 
-def test_a_commit_without_another_record_may_have_changed_rows_before() -> None:
+def test_a_commit_without_a_changed_row_may_have_changed_rows_before() -> None:
     found = Written()
-    found.take_messages([ended(741, "MESSAGE transactional").replace("Transaction", "LogicalMessage")])
-    found.take([heap(743, "LOCK off: 1"), ended(742, f"COMMIT {WHEN}; subxacts: 743")])
-    found.take(ended(xid, f"COMMIT {WHEN}") for xid in (740, 741))
-    assert found.only_committed == {740}
+    message = 'MESSAGE transactional, prefix "{}"; payload (0 bytes): '
+    found.take_messages([ended(741, message.format("resilience")), ended(744, message.format("outbox"))])
+    found.take([heap(743, "INPLACE off: 1"), ended(742, f"COMMIT {WHEN}; subxacts: 743"), heap(745, "LOCK off: 1")])
+    found.take(ended(xid, f"COMMIT {WHEN}") for xid in (740, 741, 744, 745))
+    assert found.only_committed == {740, 744, 745}
 
 
 def test_other_output_is_ignored() -> None:

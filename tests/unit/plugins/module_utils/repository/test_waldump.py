@@ -45,6 +45,7 @@ def killed() -> t.Iterator[Crashed]:
         fork, name = cluster.sql("SELECT lsn, pg_walfile_name(lsn) FROM pg_current_wal_insert_lsn() lsn").split("|")
         cluster.sql("BEGIN; INSERT INTO notes SELECT generate_series(1, 2000); ROLLBACK")
         cluster.sql("INSERT INTO notes VALUES (1)")
+        cluster.sql("SELECT pg_logical_emit_message(true, 'resilience', 'a health check changes no data')")
         cluster.kill()
         data = cluster.folder / "data"
         member = {"name": "pg-a1", "bin_dir": str(cluster.bin), "data_dir": str(data), "os_user": real.become_user()}
