@@ -23,7 +23,7 @@ def kept(protected: t.Any, folder: Path, fork_lsn: str | None) -> Path:
     place = folder / "received/diverged/20261218T180000Z"
     place.mkdir(parents=True)
     # The primary may begin a new segment at any time. This one certainly has a record.
-    name = protected.primary.sql("SELECT pg_walfile_name(pg_logical_emit_message(true, 'test', ''))")
+    name = protected.primary.sql("SELECT pg_walfile_name(pg_logical_emit_message(true, 'resilience', ''))")
     shutil.copy(protected.primary.data / "pg_wal" / name, place / f"{name}.partial")
     (place / "diverged.json").write_text(json.dumps({"fork_lsn": fork_lsn}))
     protected.give(folder / "received")
@@ -47,7 +47,7 @@ def test_only_rows_after_the_fork_are_read(protected: t.Any, fork: t.Any) -> Non
 
 
 @pytest.mark.parametrize(("change", "rows"), [("SELECT 1", 0), ("DELETE FROM deleted", None)])
-def test_a_deletion_is_a_change_but_a_message_is_not(
+def test_a_deletion_is_a_change_but_a_health_check_is_not(
     protected: t.Any, fork: t.Any, change: str, rows: int | None
 ) -> None:
     sql = protected.primary.sql

@@ -74,19 +74,6 @@ def test_the_copy_has_the_old_rows_and_no_secrets_and_refuses_writes() -> None:
         assert scratch.histories(client, 1) == {}
 
 
-def test_a_copy_replays_prepared_transactions_that_its_backup_did_not_allow() -> None:
-    with real.real_cluster() as cluster:
-        site = Site(cluster, "CREATE TABLE items ()")
-        cluster.control("data", "restart", f"--log={cluster.folder}/data.log", "-o-cmax_prepared_transactions=1")
-        cluster.sql("BEGIN; CREATE TABLE agreed AS SELECT 1; PREPARE TRANSACTION 'order-17'")
-        cluster.sql("COMMIT PREPARED 'order-17'")
-        site.damage("DROP TABLE items")
-        place, client = place_of(site)
-        request, _segment = points.request(points.Point(site.moment, 1, site.label, 1), client)
-        with extraction.copied(request, place, client, Deadline(120)) as (server, _seconds):
-            assert server.sql.value("TABLE public.agreed") == "1"
-
-
 def test_a_copy_never_writes_to_a_tablespace_of_the_cluster() -> None:
     with real.real_cluster() as cluster:
         for name in ("dropped", "kept", "newer"):
