@@ -86,7 +86,7 @@
                | map(attribute='name') | reject('==', resilience_lost_primary | default('')) }}
           vars:
             named: "{{ resilience_lost_primary | default('', true) or resilience_lost_region | default('', true) }}"
-            stopped: "{{ cluster.members | selectattr('standing', '==', 'refused') | selectattr('ssh_answers') }}"
+            stopped: "{{ cluster.members | selectattr('standing', 'in', ['refused', 'starting']) | selectattr('ssh_answers') }}"
           register: held
           failed_when: false
           ignore_unreachable: true

@@ -6,3 +6,11 @@ bugfixes:
     rejoin, failover, restore - a failure of pg_waldump, or damage in the middle of WAL, is no longer taken for the end of that WAL.
   - >-
     restore, restore_table - WAL with prepared transactions is replayed even if the backup's ``max_prepared_transactions`` is too low.
+  - >-
+    rejoin, failover, restore - WAL that ends before the position in the member's control file counts as lost, not as empty.
+  - >-
+    rejoin - WAL of the new timeline that a failed start has fetched no longer hides the member's own commits.
+  - >-
+    failover - the WAL of a member that is still starting is compared, too.
+  - >-
+    failover - old bytes in a standby's recycled segment are no longer taken for the end of its WAL.

@@ -127,7 +127,9 @@ ahead_bytes:
   type: int
   sample: 272
 end_lsn:
-  description: WAL position (LSN) where its last complete record ends. None if it does not reach beyond O(lsn).
+  description:
+    - WAL position (LSN) where its last complete record ends. None if it does not reach beyond O(lsn).
+    - For V(held), the position in the control file if the member has lost the WAL up to there.
   returned: for measured, taken and held
   type: str
   sample: 0/5000258
@@ -136,7 +138,7 @@ timeline:
   returned: for held
   type: int
 commits:
-  description: The commits after O(lsn). None if the WAL does not reach back to O(lsn).
+  description: The commits after O(lsn). None if WAL after O(lsn) is missing or damaged.
   returned: for held
   type: int
 require_lsn:
@@ -224,7 +226,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 
 def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
     if given["source"] == "standby":
-        source = received_wal.standby(armed.member(given["descriptor"] or armed.MEMBER))
+        source = received_wal.standby(armed.member(given["descriptor"] or armed.MEMBER), run=run)
     else:
         source = received_wal.receiver(received_wal.describe(given["descriptor"] or received_wal.REPOSITORY))
     lsn = checked_lsn(given["lsn"])

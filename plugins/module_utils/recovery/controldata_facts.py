@@ -24,6 +24,16 @@ SECONDS = 10.0
 SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(?:\.partial)?")
 
 
+class Position(t.NamedTuple):
+    """A place in WAL. Later timelines sort last."""
+
+    timeline: int
+    lsn: int
+
+
+NOWHERE = Position(0, 0)
+
+
 @dataclass(frozen=True)
 class ControlData:
     """The control file. LSNs are text as PostgreSQL writes them; ``0/0`` means that there is none."""
@@ -37,11 +47,19 @@ class ControlData:
     checksums: bool
     wal_segment_bytes: int
     max_prepared_transactions: int
+    #: False if the file is damaged, or if restored or rewound data have not yet replayed the WAL that they need.
+    consistent: bool
 
     @property
     def shut_down(self) -> bool:
         """Whether the server was shut down cleanly."""
         return self.state in ("shut down", "shut down in recovery")
+
+    @property
+    def newest(self) -> Position:
+        """The data have been here. After a promotion, this is the end of the recovery until the next checkpoint."""
+        lsn = max(lsn_number(self.checkpoint_lsn), lsn_number(self.min_recovery_lsn))
+        return Position(max(self.timeline, self.min_recovery_timeline), lsn)
 
 
 def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
@@ -53,7 +71,8 @@ def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
         return None
     argv = [f"{member['bin_dir']}/pg_controldata", "--pgdata", str(member["data_dir"])]
     try:
-        return parse(run(argv, timeout=SECONDS).stdout)
+        done = run(argv, timeout=SECONDS)
+        return parse(done.stdout + done.stderr)
     except (CommandError, KeyError, ValueError) as error:
         raise UnknownError(
             f"the control file of {member['name']} cannot be read: {error}",
@@ -63,6 +82,22 @@ def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
             next_host=member["name"],
             next_playbook="rejoin",
         ) from error
+
+
+def proven_wal(member: t.Mapping[str, t.Any], *, run: Runner) -> Position:
+    """The member's own WAL has reached this position. If it ends earlier now, its end is lost.
+
+    A damaged control file proves nothing. That of a copy names WAL that the copy still needs.
+    """
+    with contextlib.suppress(UnknownError):
+        if not is_copy(member) and (control := read(member, run=run)) and control.consistent:
+            return control.newest
+    return NOWHERE
+
+
+def is_copy(member: t.Mapping[str, t.Any]) -> bool:
+    """Whether the data come from a backup or a rewind, and were not started since."""
+    return (Path(member["data_dir"]) / "backup_label").exists()
 
 
 def moved_away(data_dir: object) -> str:
@@ -86,6 +121,7 @@ def parse(text: str) -> ControlData:
         checksums=said["Data page checksum version"] != "0",
         wal_segment_bytes=int(said["Bytes per WAL segment"]),
         max_prepared_transactions=int(said["max_prepared_xacts setting"]),
+        consistent=said.get("Backup start location", "0/0") == "0/0" and "CRC checksum does not match" not in text,
     )
 
 

@@ -81,7 +81,7 @@ class Reading(t.NamedTuple):
     """What a member's WAL after a fork tells.
 
     ``gap``: why that may not be all; empty if the WAL was read from the fork to its end.
-    ``failed``: pg_waldump has failed, so another try may tell more.
+    ``failed``: pg_waldump has failed, or the end of the WAL is lost. So the rows cannot be saved.
     """
 
     written: Written
@@ -100,6 +100,10 @@ class Reading(t.NamedTuple):
         Its session waited for no standby, or has cancelled the wait, or a standby has lost WAL that it had confirmed.
         """
         return bool(self.gap or self.written.waits.answered & self.written.changing())
+
+
+#: Nothing shows that the member has ever been beyond the fork.
+NO_WAL = "it has no WAL from the fork on"
 
 
 def segments(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> list[Path]:
@@ -164,19 +168,33 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run:
     return str(folder), len(rows)
 
 
-def read(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> Reading:
-    """Read the member's own WAL from ``fork_lsn`` on."""
-    control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
-    if control is None or fork_lsn is None or not own:
-        return Reading(Written(), "it has no WAL from the fork on")
-    return told(member, fork_lsn, own, control.wal_segment_bytes, run=run)
+def read(
+    member: t.Mapping[str, t.Any], fork_lsn: str | None, timelines: t.Collection[int] = (), *, run: Runner
+) -> Reading:
+    """Read the member's own WAL from ``fork_lsn`` on.
+
+    :param timelines: those of its history, if they are known. A failed start may have fetched WAL of others.
+    """
+    control, proven = controldata_facts.read(member, run=run), controldata_facts.proven_wal(member, run=run)
+    held = segments(member, fork_lsn, run=run)
+    own = [one for one in held if not timelines or int(one.name[:8], 16) in timelines]
+    if control is None or fork_lsn is None or not (own or proven.lsn > lsn_number(fork_lsn)):
+        return Reading(Written(), NO_WAL)
+    return told(member, fork_lsn, own, control.wal_segment_bytes, proven=proven.lsn, run=run)
 
 
 def told(
-    member: t.Mapping[str, t.Any], fork_lsn: str, own: t.Sequence[Path], segment_bytes: int, *, run: Runner
+    member: t.Mapping[str, t.Any],
+    fork_lsn: str,
+    own: t.Sequence[Path],
+    segment_bytes: int,
+    *,
+    proven: int = 0,
+    run: Runner,
 ) -> Reading:
-    """What these files changed from ``fork_lsn`` to the end of the newest one."""
+    """What these files changed from ``fork_lsn`` to the end of the newest one. Their WAL once reached ``proven``."""
     written, gap, reached = Written(), "", lsn_number(fork_lsn)
+    lost = proven > reached
     try:
         for timeline, first, last in stretches(reached, [path.name for path in own], segment_bytes):
             wal = waldump.Wal(member["bin_dir"], timeline, own, segment_bytes, WALDUMP_SECONDS, run, member["os_user"])
@@ -186,8 +204,11 @@ def told(
             if wal.is_damaged(max(first, written.newest), last):
                 gap = f"its WAL of timeline {timeline} is damaged"
             reached = last
+            lost = proven > max(first, written.newest) and proven > wal.last_record().end
     except CommandError as error:
         return Reading(written, str(error), failed=True)
+    if lost:
+        return Reading(written, f"its WAL ends before {lsn_text(proven)}, which its control file names", failed=True)
     return Reading(written, gap)
 
 

@@ -20,13 +20,18 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import utc_now
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
     RefusedError,
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.controldata_facts import (
+    NOWHERE,
+    Position,
+    proven_wal,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import ARCHIVED
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.waldump import PAGE
@@ -40,8 +45,6 @@ REQUIRED = "required.json"
 #: PostgreSQL's largest segment. A larger file of a standby would fill the candidate's memory and disk.
 MOST_SEGMENT_BYTES = 2**30
 SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?")
-#: Before PostgreSQL 16, pg_waldump names the first page without WAL only in this way.
-BAD_PAGE = re.compile(r"in log segment ([0-9A-F]{24}), offset (\d+)")
 COMMIT = re.compile(r"desc: (?:COMMIT|PREPARE)")
 #: Where the value of the option ``packed`` comes from, for error messages.
 PACKED = "the return value 'packed' of the module received_wal with state=taken"
@@ -75,6 +78,7 @@ class Source:
 
     ``archives``: folders with complete segments, which the candidate gets by itself.
     ``recycles``: after its WAL, the host has files with older content, for later use.
+    ``proven``: its WAL has once reached this position.
     """
 
     name: str
@@ -83,6 +87,7 @@ class Source:
     archives: tuple[Path, ...] = ()
     recycles: bool = False
     host: str = "the repository host"
+    proven: Position = NOWHERE
 
 
 def describe(path: str = REPOSITORY) -> dict[str, t.Any]:
@@ -107,37 +112,46 @@ def receiver(repository: t.Mapping[str, t.Any]) -> Source | None:
     return Source(one["name"], Path(one["directory"]), repository["bin_dir"], archives)
 
 
-def standby(member: t.Mapping[str, t.Any]) -> Source:
+def standby(member: t.Mapping[str, t.Any], *, run: Runner) -> Source:
     """This host's member as a source. It received WAL from the same primary as the candidate."""
-    name = member["name"]
-    return Source(name, Path(member["data_dir"]) / "pg_wal", member["bin_dir"], recycles=True, host=name)
+    name, folder = member["name"], Path(member["data_dir"]) / "pg_wal"
+    return Source(name, folder, member["bin_dir"], recycles=True, host=name, proven=proven_wal(member, run=run))
 
 
 def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> dict[str, t.Any]:
     """Where the WAL of this host's member ends, and its commits after ``lsn``. The keys are those of the module.
 
     SQL cannot tell this for a stopped member, nor for a restarted standby that has not yet replayed its own WAL.
+    WAL that the member has lost counts, too, as far as its control file tells. Its commits are then unknown.
     """
-    source = standby(member)
+    source = standby(member, run=run)
     with owned_files.as_owner(source.directory / "segment", reading=True):
-        newest = newest_segments(source)
-        if not newest:
-            return {"timeline": None, "end_lsn": None, "commits": 0}
-        _last, end = ends(newest, source.bin_dir, run=run)
-        commits: int | None = 0
-        if lsn is not None and (lsn_number(lsn) < newest[0].begin or _damaged(newest, source, lsn_number(lsn), run)):
-            commits = None
-        elif lsn is not None:
-            dump = _dump(newest, source.bin_dir, lsn_number(lsn), run, "--rmgr", "Transaction")
-            commits = len(COMMIT.findall(dump.stdout))
-    return {"timeline": newest[0].timeline, "end_lsn": end and lsn_text(end), "commits": commits}
+        found, commits = _newest_wal(source, lsn_number(lsn) if lsn else None, run)
+    if source.proven > found and lsn is not None and source.proven.lsn > lsn_number(lsn):
+        commits = None
+    timeline, end = max(found, source.proven)
+    return {"timeline": timeline or None, "end_lsn": lsn_text(end) if end else None, "commits": commits}
+
+
+def _newest_wal(source: Source, after: int | None, run: Runner) -> tuple[Position, int | None]:
+    """The end of the readable WAL, and its commits after a position; None if they cannot be counted."""
+    newest = newest_segments(source)
+    if not newest:
+        return NOWHERE, 0
+    wal = wal_of(newest, source.bin_dir, run=run)
+    found = Position(wal.timeline, wal.last_record().end)
+    if after is None:
+        return found, 0
+    if after < newest[0].begin or wal.is_damaged(after, wal.end):
+        return found, None
+    return found, len(COMMIT.findall(wal.dump(after, wal.end, "--rmgr", "Transaction").stdout))
 
 
 def measure(source: Source | None, timeline: int, lsn: str, most_bytes: int, *, run: Runner) -> dict[str, t.Any]:
     """The WAL that ``source`` has on ``timeline`` after ``lsn``, where the candidate's own WAL ends.
 
     :raises RefusedError: no repository has it, and it is more than ``most_bytes``.
-    :raises UnknownError: the source has WAL of a later timeline than the candidate, or its newest WAL is damaged.
+    :raises UnknownError: the source has a later timeline than the candidate, or its newest WAL is damaged or lost.
     """
     if source is None:
         return {"holder": None, "ahead_bytes": 0, "end_lsn": None, "pieces": []}
@@ -156,17 +170,13 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
         )
     begin = lsn_number(lsn)
     useful = contiguous(written(one for one in held if one.timeline == timeline and one.begin + one.size > begin))
-    if not useful:
-        return nothing
-    if _damaged(useful, source, useful[-1].begin, run):
+    last, end = _last_record(source, useful, run) if useful else waldump.LastRecord()
+    if source.proven > Position(timeline, max(begin, end)):
         raise UnknownError(
-            f"it is unknown whether {source.name} has commits that the member to promote lacks: its WAL is damaged",
-            given=f"{useful[-1].path} on {source.host}",
-            next_step="if another host has this WAL, or its commits may be lost, move this file to another folder. Then"
-            " run this command again",
+            f"{source.name} had WAL up to {lsn_text(source.proven.lsn)}, but has lost the end of it",
+            next_step="copy that WAL back from another host, then run this command again",
         )
-    last, end = ends(useful, source.bin_dir, run=run)
-    if last is None or end is None or end <= begin:
+    if end <= begin:
         return nothing
     missing = [one for one in useful if one.begin < end and not _archived(source, one)]
     parts = [_part(one, begin, end) for one in missing]
@@ -190,6 +200,18 @@ def _measured(source: Source, timeline: int, lsn: str, most_bytes: int, run: Run
         "require_lsn": lsn_text(last + 1),
         "pieces": [_piece(source, one, first, last) for one, (first, last) in zip(missing, parts, strict=True)],
     }
+
+
+def _last_record(source: Source, held: t.Sequence[Segment], run: Runner) -> waldump.LastRecord:
+    wal = wal_of(held, source.bin_dir, run=run)
+    if wal.is_damaged(held[-1].begin, wal.end):
+        raise UnknownError(
+            f"it is unknown whether {source.name} has commits that the member to promote lacks: its WAL is damaged",
+            given=f"{held[-1].path} on {source.host}",
+            next_step="if another host has this WAL, or its commits may be lost, move this file to another folder. Then"
+            " run this command again",
+        )
+    return wal.last_record()
 
 
 def newest_segments(source: Source) -> list[Segment]:
@@ -237,50 +259,21 @@ def contiguous(found: t.Sequence[Segment]) -> list[Segment]:
     return run_
 
 
-def ends(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> tuple[int | None, int | None]:
-    """Where the last complete record begins, and where it ends."""
-    # An incomplete record may fill many segments.
-    for one in reversed(held):
-        done = _dump(held, bin_dir, one.begin, run)
-        last, end = last_record(done.stdout, done.stderr)
-        if last is not None:
-            if end is None and (page := BAD_PAGE.search(done.stderr)):
-                end = waldump.start_of(page[1], one.size) + int(page[2])
-            return last, end or held[-1].begin + held[-1].size
-    return None, None
-
-
-def _dump(held: t.Sequence[Segment], bin_dir: str, start: int, run: Runner, *options: str) -> Completed:
-    return _wal(held, bin_dir, run).dump(start, held[-1].begin + held[-1].size, *options)
-
-
-def _damaged(held: t.Sequence[Segment], source: Source, start: int, run: Runner) -> bool:
-    return _wal(held, source.bin_dir, run).is_damaged(start, held[-1].begin + held[-1].size)
-
-
-def _wal(held: t.Sequence[Segment], bin_dir: str, run: Runner) -> waldump.Wal:
+def wal_of(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> waldump.Wal:
+    """A reader for segments of one timeline. There must be at least one."""
     return waldump.Wal(bin_dir, held[0].timeline, [one.path for one in held], held[0].size, DUMP_SECONDS, run)
-
-
-def last_record(dump: str, complaint: str) -> tuple[int | None, int | None]:
-    """Where the last record in pg_waldump's output begins, and where it ends if the error message tells that."""
-    begun = waldump.RECORD.findall(dump)
-    if not begun:
-        return None, None
-    last = lsn_number(begun[-1])
-    named = [lsn_number(lsn) for lsn in re.findall(r"[0-9A-F]+/[0-9A-F]+", complaint)]
-    return last, max([lsn for lsn in named if lsn > last], default=None)
 
 
 def has_record(member: t.Mapping[str, t.Any], segment: str, require_lsn: str, *, run: Runner) -> bool:
     """Whether the member has received the last record of a copy by now. The copy could then replace longer WAL."""
-    source = standby(member)
+    source = standby(member, run=run)
     with owned_files.as_owner(source.directory / "segment", reading=True):
         held = contiguous([one for one in _held(source) if one.name[:8] == segment[:8]])
         start = lsn_number(require_lsn) - 1
         if not held or start < held[0].begin:
             return False
-        return bool(waldump.RECORD.search(_dump(held, source.bin_dir, start, run, "--limit", "1").stdout))
+        wal = wal_of(held, source.bin_dir, run=run)
+        return bool(waldump.RECORD.search(wal.dump(start, wal.end, "--limit", "1").stdout))
 
 
 def deliver(member: t.Mapping[str, t.Any], pieces: t.Sequence[t.Mapping[str, t.Any]], *, check_mode: bool) -> list[str]:

@@ -59,9 +59,9 @@ def read(
         wal.mkdir(mode=0o700)
         own = received_wal.written(_link([folder, folder.parent.parent], wal))
         newest = [segment for segment in own if segment.timeline == own[-1].timeline]
-        last, _end = received_wal.ends(newest, place.bin_dir, run=run) if newest else (None, None)
+        last = received_wal.wal_of(newest, place.bin_dir, run=run).last_record().begin if newest else 0
         by_hand = f"look for committed rows in {folder} with pg_waldump, and remove this folder when no row is needed"
-        if last is None:
+        if not last:
             raise UnknownError(f"pg_waldump found no complete record in the newest WAL in {folder}", next_step=by_hand)
         if fork_lsn is None:
             raise UnknownError(

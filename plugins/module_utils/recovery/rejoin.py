@@ -21,7 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
     demotion,
@@ -90,18 +90,17 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
         return Remains(member["name"], False, unfinished=begun_before or ("restore" if interrupted else None))
     # A restore writes the control file last, so data with a control file are complete.
     unfinished = begun_before if begun_before == "rewind" else None
-    copied = (Path(member["data_dir"]) / "backup_label").exists()
+    copied = controldata_facts.is_copy(member)
     known = Remains(member["name"], True, unfinished=unfinished, system_id=control.system_id, copied=copied)
     running = _running(member, run)
     if running is not None:
         in_recovery, streams, timeline, end = running
         own = known._replace(in_recovery=in_recovery, streams=streams, timeline=timeline, end_lsn=end)
     else:
-        # After a promotion, the control file has the end of the recovery until the next checkpoint.
         own = known._replace(
             shut_down=control.shut_down,
-            timeline=max(control.timeline, control.min_recovery_timeline),
-            end_lsn=max(control.checkpoint_lsn, control.min_recovery_lsn, key=lsn_number),
+            timeline=control.newest.timeline,
+            end_lsn=lsn_text(control.newest.lsn),
             ended_as_primary=control.state not in STANDBY_STATES,
         )
     if not (own.streams or own.ended_as_primary or copied):
@@ -120,8 +119,7 @@ def _received_timeline(member: t.Mapping[str, t.Any], control: controldata_facts
         received = Source(member["name"], control.system_id, timeline, controldata_facts.own_history(member, timeline))
     except UnknownError:
         return 0
-    end = max(lsn_number(control.checkpoint_lsn), lsn_number(control.min_recovery_lsn))
-    return timeline if leads_to(received, max(control.timeline, control.min_recovery_timeline), end) else 0
+    return timeline if leads_to(received, *control.newest) else 0
 
 
 def witness(
@@ -131,7 +129,7 @@ def witness(
     fork = own_history(remains, source)
     if fork is None:
         return None
-    commits = diverged.read(member, fork.lsn, run=run).commits
+    commits = diverged.read(member, fork.lsn, remains.timelines, run=run).commits
     return history_rules.Witness(member["name"], history_rules.MEMBER, remains.timeline or 0, commits)
 
 
@@ -212,9 +210,13 @@ def _stop(member: t.Mapping[str, t.Any], timeout: float, run: Runner) -> None:
 
 def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, run: Runner) -> dict[str, t.Any]:
     """Save what only the stopped member has, and describe it as the module's result does."""
-    if fork_lsn is None or not diverged.segments(member, fork_lsn, run=run):
-        return {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
-    remains, reading = look(member, run=run), diverged.read(member, fork_lsn, run=run)
+    nothing = {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
+    if fork_lsn is None:
+        return nothing
+    remains = look(member, run=run)
+    reading = diverged.read(member, fork_lsn, remains.timelines, run=run)
+    if reading.gap == diverged.NO_WAL:
+        return nothing
     waited = remains.ended_as_primary and _waited(member, fork_lsn, reading, run)
     folder, rows = diverged.keep(member, fork_lsn, reading, run=run) if keep else (None, 0)
     return {

@@ -61,6 +61,11 @@ class Remains(t.NamedTuple):
     #: Whether the data come from a backup or a rewind, and were not started since. They have no commit of their own.
     copied: bool = False
 
+    @property
+    def timelines(self) -> set[int]:
+        """The timelines that the member has been on; empty if they are unknown."""
+        return {self.timeline, *(switch.parent for switch in self.history)} if self.timeline else set()
+
 
 class Source(t.NamedTuple):
     """The primary that the member shall follow."""

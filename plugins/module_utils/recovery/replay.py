@@ -109,18 +109,22 @@ def is_started(member: Member, *, run: Runner) -> bool:
 def recover(member: Member, *, timeout: float, run: Runner) -> tuple[bool, str | None]:
     """Start the member, and wait for the end of its recovery. Returns whether it was down, and what setting was low."""
     down = not is_started(member, run=run)
-    low = _replay(member, lambda log: await_end(member, timeout=timeout, run=run, log=log), run)
+    low = _replay(member, lambda log, left: await_end(member, timeout=left, run=run, log=log), timeout, run)
     return down or bool(low), "; ".join(low) or None
 
 
-def _replay(member: Member, wait: t.Callable[[ServerLog], object], run: Runner) -> list[str]:
-    """Start the member and ``wait``, again if another setting helps. Returns what was too low."""
+def _replay(member: Member, wait: t.Callable[[ServerLog, float], object], timeout: float, run: Runner) -> list[str]:
+    """Start the member and ``wait``, again if another setting helps. Returns what was too low.
+
+    All tries share ``timeout`` seconds. They end when a reason comes a second time.
+    """
     low: list[str] = []
+    deadline = Deadline(timeout)
     while True:
         log = _log(member, run)
         start(member, run=run)
         try:
-            wait(log)
+            wait(log, deadline.left())
             return low
         except SettingTooLow as error:
             reason, higher = error.reason, {}
@@ -191,7 +195,7 @@ def pass_checkpoint(member: Member, lsn: str, *, timeout: float, run: Runner) ->
     """
     _set(member, {"hot_standby": "off", "recovery_target_lsn": lsn, "recovery_target_action": "shutdown"})
     masked = fencing.is_masked(vars(member), run)
-    _replay(member, lambda log: _await_checkpoint(member, lsn, log, timeout, run), run)
+    _replay(member, lambda log, left: _await_checkpoint(member, lsn, log, left, run), timeout, run)
     run(["systemctl", "stop", member.unit], timeout=UNIT_SECONDS)
     if masked:  # With Patroni, the unit stays masked.
         run(["systemctl", "mask", member.unit], timeout=10)

@@ -25,6 +25,8 @@ HEADER = struct.Struct("=8xQI4x")
 RECORD = re.compile(r"lsn: ([0-9A-F]+/[0-9A-F]+), prev")
 #: pg_waldump has read the files, and found no valid record after this position.
 NO_RECORD = re.compile(r"(?:error in WAL record at|could not find a valid record after) ([0-9A-F]+/[0-9A-F]+)")
+#: Before PostgreSQL 16, pg_waldump names the first page without WAL only in this way.
+BAD_PAGE = re.compile(r"in log segment ([0-9A-F]{24}), offset (\d+)")
 
 
 def read(argv: t.Sequence[str], *, timeout: float, run: Runner, user: str | None = None) -> Completed:
@@ -45,6 +47,13 @@ def read(argv: t.Sequence[str], *, timeout: float, run: Runner, user: str | None
     return done
 
 
+class LastRecord(t.NamedTuple):
+    """Where the last complete record begins, and where the valid WAL ends. Both are 0 without any record."""
+
+    begin: int = 0
+    end: int = 0
+
+
 @dataclass(frozen=True)
 class Wal:
     """Files of one timeline, in any folder and with any suffix. ``timeout``: seconds for one call of pg_waldump."""
@@ -56,6 +65,20 @@ class Wal:
     timeout: float
     run: Runner
     user: str | None = None
+
+    @property
+    def end(self) -> int:
+        """The end of the last segment."""
+        return max(self._own()) + self.segment_bytes
+
+    def last_record(self) -> LastRecord:
+        # An incomplete record may fill many segments.
+        for first in sorted(self._own(), reverse=True):
+            done = self.dump(first, self.end)
+            if begun_at := RECORD.findall(done.stdout):
+                last = lsn_number(begun_at[-1])
+                return LastRecord(last, self._invalid_at(done.stderr, last))
+        return LastRecord()
 
     def dump(self, start: int, end: int, *options: str) -> Completed:
         """The records that begin and end between two positions. Raises as :func:`read` does."""
@@ -77,6 +100,19 @@ class Wal:
         # A running server may have written that record just now.
         return resumes and self._stop(start, end) == stop
 
+    def _invalid_at(self, complaint: str, last: int) -> int:
+        """The position after ``last`` that pg_waldump complains about."""
+        page = BAD_PAGE.search(complaint)
+        otherwise = start_of(page[1], self.segment_bytes) + int(page[2]) if page else self.end
+        # A standby writes into recycled files. pg_waldump may quote their old bytes as a position, too.
+        named = map(lsn_number, re.findall(r"[0-9A-F]+/[0-9A-F]+", complaint))
+        return min([otherwise, *(lsn for lsn in named if lsn > last)])
+
+    def _own(self) -> dict[int, Path]:
+        """The files of this timeline, by the position at which they begin."""
+        own = (one for one in self.files if int(one.name[:8], 16) == self.timeline)
+        return {start_of(one.name, self.segment_bytes): one for one in own}
+
     def _stop(self, start: int, end: int) -> int:
         """The position after which pg_waldump finds no valid record."""
         stopped = NO_RECORD.search(self.dump(start, end, "--quiet").stderr)
@@ -84,8 +120,7 @@ class Wal:
 
     def _pages_with_records(self, end: int) -> t.Iterator[int]:
         """The pages of the last two segments before ``end`` on which a record can begin."""
-        size = self.segment_bytes
-        own = {start_of(one.name, size): one for one in self.files if int(one.name[:8], 16) == self.timeline}
+        size, own = self.segment_bytes, self._own()
         for first in sorted(first for first in own if first < end)[-2:]:
             pages = _own_pages(own[first], size, range(0, size, PAGE))
             yield from (position for position, rest in pages if rest < PAGE - HEADER.size)

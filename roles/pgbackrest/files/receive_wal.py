@@ -131,7 +131,7 @@ class Receiver:
         source = received_wal.Source(self.settings["name"], self.directory, str(Path(self.program).parent))
         try:
             newest = received_wal.newest_segments(source)
-            last, _end = received_wal.ends(newest, source.bin_dir, run=run)
+            last = received_wal.wal_of(newest, source.bin_dir, run=run).last_record().begin if newest else 0
             system_id = receiver_fork.system_id_of([one.path for one in newest])
         except (OSError, ResilienceError) as error:
             print(f"the end of the WAL cannot be read: {error}", flush=True)

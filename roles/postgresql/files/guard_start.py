@@ -136,7 +136,7 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
 
 def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[int, int]:
     """The timeline and the position. A full /tmp must not keep the only primary down: the last segment then counts."""
-    timeline = max(control.timeline, control.min_recovery_timeline)
+    timeline = control.newest.timeline
     try:
         held = received_wal.on_disk(member, None, run=run)
         if held["timeline"] == timeline and held["end_lsn"]:

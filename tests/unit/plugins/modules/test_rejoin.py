@@ -66,7 +66,7 @@ class Host:
         }  # fmt: skip
         self.descriptor = folder / "member.json"
         self.descriptor.write_text(json.dumps(self.member), encoding="utf-8")
-        self.control = CONTROL.format(state="shut down", checkpoint="0/6000028", minimum="0/0")
+        self.control = CONTROL.format(state="shut down", checkpoint="0/5000148", minimum="0/0")
         self.done: list[str] = []
         self.asked_primary: list[str] = []
         #: The answer of the local server once it runs, or None if it does not run.
@@ -283,7 +283,7 @@ def test_wal_that_only_this_member_has_is_saved_before_the_rewind(host: Host) ->
         "000000010000000000000005", "000000010000000000000006",
     ]  # fmt: skip
     about = json.loads((kept / "diverged.json").read_text(encoding="utf-8"))
-    assert (about["fork_lsn"], about["control"]["checkpoint_lsn"]) == ("0/5000148", "0/6000028")
+    assert (about["fork_lsn"], about["control"]["checkpoint_lsn"]) == ("0/5000148", "0/5000148")
     assert (about["transactions"], about["rows"]) == (0, 0)
     assert "read" not in host.done, "there was nothing to read"
 
@@ -424,6 +424,43 @@ def test_wal_that_cannot_be_read_is_no_proof_that_nothing_was_committed(
     given_up = module.act(host.given(keep_diverged=False), check_mode=False)
     check = history_rules.set_aside([{**given_up, "name": "pg-a1"}], [], {}, "", [])
     assert check.verdict == "unknown" and "maybe more, because pg_waldump cannot read" in check.reason
+
+
+@pytest.mark.parametrize("segments", [[], ["000000010000000000000005"], ["000000010000000000000006.partial"]])
+def test_a_member_that_has_lost_the_end_of_its_wal_keeps_its_data_until_a_person_decides(
+    host: Host, segments: list[str]
+) -> None:
+    host.control = CONTROL.format(state="in production", checkpoint="0/6000028", minimum="0/0")
+    for name in segments:
+        host.segment(name)
+    with pytest.raises(UnknownError, match="its WAL ends before 0/6000028"):
+        module.act(host.given(), check_mode=False)
+    assert host.done == ["masked"]
+    given_up = module.act(host.given(keep_diverged=False), check_mode=False)
+    assert history_rules.set_aside([{**given_up, "name": "pg-a1"}], [], {}, "", []).verdict == "unknown"
+
+
+@pytest.mark.parametrize("started", [False, True])
+def test_the_control_file_of_a_copy_proves_no_wal(host: Host, started: bool) -> None:
+    host.control = CONTROL.format(state="in archive recovery", checkpoint="0/4000028", minimum="0/6000028")
+    (host.data / ("backup_label.old" if started else "backup_label")).touch()
+    host.control += f"Backup start location:                {'0/4000028' if started else '0/0'}\n"
+    assert module.act(host.given(), check_mode=False)["kept_changes"] is False
+
+
+def test_wal_that_a_failed_start_has_fetched_does_not_hide_the_own_commits(
+    host: Host, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def run(argv: t.Sequence[str], **more: t.Any) -> Completed:
+        host.told = TOLD if "--timeline=1" in argv else ""
+        return host.run(argv, **more)
+
+    monkeypatch.setattr(module, "run", run)
+    host.control = CONTROL.format(state="in archive recovery", checkpoint="0/4000028", minimum="0/50001D0")
+    (host.data / "pg_wal" / "00000002.history").write_text(HISTORY, encoding="utf-8")
+    host.segment("000000010000000000000005")
+    host.segment("000000020000000000000005")
+    assert module.act(host.given(), check_mode=False)["kept_rows"] == 2
 
 
 def test_without_space_for_that_wal_the_rejoin_is_refused_before_any_change(

@@ -22,6 +22,7 @@ from unittest import mock
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.controldata_facts import Position
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
     REPOSITORY,
@@ -77,7 +78,7 @@ class Guard:
         #: For each round of questions, the timelines of two members and two repositories.
         self.rounds: list[tuple[int | None, ...]] = [(None, None, None, None)]
         control = types.SimpleNamespace(
-            timeline=8, min_recovery_timeline=9, system_id="77", checkpoint_lsn="0/3000028", wal_segment_bytes=2**24
+            newest=Position(9, 0x3000028), system_id="77", checkpoint_lsn="0/3000028", wal_segment_bytes=2**24
         )
         monkeypatch.setattr(self.module.controldata_facts, "read", lambda *_given, **_more: control)
         monkeypatch.setattr(self.module.history_facts, "witnesses", self.witnesses)

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import shutil
+import struct
 import typing as t
 from dataclasses import dataclass
 from pathlib import Path
@@ -104,9 +106,65 @@ def test_a_file_that_is_cut_off_is_no_end_of_wal(crashed: Crashed) -> None:
     assert (reading.commits, reading.failed) == (None, True)
 
 
+@pytest.fixture(scope="module", params=["checkpoint", "minimum recovery point"])
+def written_out(request: pytest.FixtureRequest) -> t.Iterator[Crashed]:
+    """A killed server whose control file names a position after commits that follow the fork."""
+    with real.real_cluster() as cluster:
+        cluster.sql("CREATE TABLE notes (n int); SELECT pg_switch_wal(); INSERT INTO notes VALUES (0)")
+        fork, name = cluster.sql("SELECT lsn, pg_walfile_name(lsn) FROM pg_current_wal_insert_lsn() lsn").split("|")
+        cluster.sql("INSERT INTO notes SELECT generate_series(1, 2000)")
+        data = cluster.folder / "data"
+        if request.param == "checkpoint":
+            cluster.sql("CHECKPOINT")
+        else:
+            # A standby replays its own WAL first, and then records how far it came.
+            cluster.kill()
+            (data / "standby.signal").touch()
+            cluster.start()
+            assert cluster.sql("SELECT count(*) FROM notes") == "2001"
+        cluster.kill()
+        member = {"name": "pg-a1", "bin_dir": str(cluster.bin), "data_dir": str(data), "os_user": real.become_user()}
+        yield Crashed(member, fork, data / "pg_wal" / name, (data / "pg_wal" / name).read_bytes())
+
+
+@pytest.mark.parametrize("left", [SIZE, 10 * waldump.PAGE + 100, waldump.PAGE, 0])
+def test_wal_that_ends_before_the_position_in_the_control_file_is_lost(written_out: Crashed, left: int) -> None:
+    member, fork, whole = written_out.member, written_out.fork, left == SIZE
+    written_out.overwrite(0, written_out.whole[:left].ljust(SIZE, b"\0"))
+    reading, held = diverged.read(member, fork, run=command.run), received_wal.on_disk(member, fork, run=command.run)
+    assert (reading.commits, held["commits"], reading.failed) == ((1, 1, False) if whole else (None, None, True))
+    assert lsn_number(held["end_lsn"]) > lsn_number(fork) + 10 * waldump.PAGE
+    with contextlib.nullcontext() if whole else pytest.raises(UnknownError, match="has lost the end"):
+        READERS["lead"](written_out, command.run)
+    # Nothing is missing if another host has all that WAL.
+    source = received_wal.standby(member, run=command.run)
+    assert received_wal.measure(source, 1, held["end_lsn"], SIZE, run=command.run)["ahead_bytes"] == 0
+
+
+def test_a_damaged_control_file_proves_no_wal(crashed: Crashed) -> None:
+    before = received_wal.on_disk(crashed.member, crashed.fork, run=command.run)
+    control = Path(crashed.member["data_dir"]) / "global" / "pg_control"
+    whole, checkpoint = control.read_bytes(), slice(32, 40)
+    control.write_bytes(whole[: checkpoint.start] + b"\x11" * 8 + whole[checkpoint.stop :])
+    try:
+        assert received_wal.on_disk(crashed.member, crashed.fork, run=command.run) == before
+    finally:
+        control.write_bytes(whole)
+
+
+def test_old_bytes_of_a_recycled_file_are_no_position(crashed: Crashed) -> None:
+    """A standby does not clear the page after the WAL that it has received."""
+    end = received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"]
+    length, transaction, previous = 64, 0, 0x2F_0000AB12
+    crashed.overwrite(lsn_number(end), struct.pack("=IIQ", length, transaction, previous))
+    assert received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"] == end
+
+
 READERS: dict[str, t.Callable[[Crashed, command.Runner], object]] = {
     "end": lambda one, run: received_wal.on_disk(one.member, None, run=run),
-    "lead": lambda one, run: received_wal.measure(received_wal.standby(one.member), 1, one.fork, SIZE, run=run),
+    "lead": lambda one, run: received_wal.measure(
+        received_wal.standby(one.member, run=command.run), 1, one.fork, SIZE, run=run
+    ),
     "record": lambda one, run: received_wal.has_record(one.member, one.segment.name, one.fork, run=run),
     "archive": lambda one, run: archive_facts.dump(run, one.segment, one.member["bin_dir"], 60),
 }
