@@ -187,6 +187,25 @@ def test_a_restore_replaces_no_stopped_member_with_newer_commits(fresh_lab: Lab,
     assert answer(lab, "pg-a1", f"ls {DATA}.kept-*/pg_wal")
 
 
+def test_a_member_that_has_lost_its_wal_still_counts_for_its_commits(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    only_the_members_get_rows(lab, "pg-a2")
+    assert eventually(lambda: lab.value("pg-a2", "SELECT to_regclass('acknowledged') IS NOT NULL") == "t", seconds=60)
+    lab.said("pg-a1", f"systemctl kill --signal=KILL {UNIT}; systemctl stop {UNIT}; find {DATA} -mindepth 1 -delete")
+    lab.said("pg-a2", f"systemctl stop {UNIT} && rm {DATA}/pg_wal/0*")
+    lab.said("pg-b1", f"systemctl start {UNIT}")
+    for playbook, reason in (("restore", "the WAL of pg-a2 "), ("failover", "more bytes of WAL")):
+        refused = lab.play(playbook, tmp_path, seconds=SECONDS, lost_primary="pg-a1")
+        assert refused.rc != 0 and reason in refused.said, refused.said[-4000:]
+
+    lab.play("failover", tmp_path, seconds=SECONDS, lost_primary="pg-a1", accept_loss="a test")
+    assert in_recovery(lab, "pg-b1") == "f"
+    stopped = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert stopped.rc != 0 and "which its control file names" in stopped.said, stopped.said[-4000:]
+    said = succeeded(lab, "rejoin", tmp_path, rejoin_keep="false")
+    assert "maybe more, because its WAL ends before" in said and "the loss is accepted: a test" in said, said[-4000:]
+
+
 def test_commits_that_wait_for_no_standby_and_subscriptions_are_named(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab
     lab.sql("pg-a1", "CREATE SUBSCRIPTION orders CONNECTION '' PUBLICATION orders WITH (connect = false)")
