@@ -98,6 +98,20 @@ def follow_the_advice(lab: Lab, folder: Path) -> None:
     assert on_call.recover() == []
 
 
+def test_the_runbook_for_a_crash_does_not_stop_a_primary_that_has_come_back(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    on_call = OnCall(machines, tmp_path, print)
+    lab.said("pg-a2", f"systemctl stop {UNIT}")
+    machines.crash("pg-a1")
+    asked = on_call.run(on_call.command("runbook", runbook="primary_crash", runbook_parameters="PRIMARY=pg-a1"))
+    assert "Fail over?" in asked.error
+    lab.said("pg-a1", f"systemctl restart {UNIT}")
+    assert not on_call.run(asked.advised).passed
+    assert machines.primary() == "pg-a1"
+    follow_the_advice(lab, tmp_path)
+    assert machines.primary() == "pg-a1"
+
+
 def put_back_old_data(lab: Lab) -> None:
     """Leave pg-a1 stopped, with data from before the table ``later``."""
     stop = f"systemctl stop {UNIT}"

@@ -54,8 +54,8 @@ parameters:
   VERSION: PostgreSQL's major version, such as 17. pg_lsclusters shows it.
   INSTANCE: Debian's name of the PostgreSQL cluster on the hosts, such as main. pg_lsclusters shows it.
   DATA: PostgreSQL's data directory on the members, such as /var/lib/postgresql/17/main. pg_lsclusters shows it.
-  SEGMENT: The WAL segment of pg_receivewal that has the last complete record. Step 7 sets it.
-  LAST: The position of the last record in that segment. Step 7 sets it.
+  SEGMENT: The WAL segment of pg_receivewal that has the last complete record. Step 5 sets it.
+  LAST: The position of the last record in that segment. Step 5 sets it.
 steps:
   - id: look
     type: check
@@ -110,40 +110,18 @@ steps:
     phase: investigation
     seconds: 300
     branches:
-      - {when: a standby can be promoted without loss, next: fence}
+      - {when: a standby can be promoted without loss, next: failover}
       - {when: "the cause of the crash is repaired, and PostgreSQL can start again", next: start_again}
     next: {unknown: escalated}
-  - id: fence
-    type: action
-    title: Fence the old primary
-    text: PostgreSQL cannot start there by itself any more. By hand, the last command must not list any process.
-    phase: recovery
-    seconds: 120
-    destructive: reversible
-    approvals: 1
-    rollback: The playbook rejoin removes the fence once the member can only follow.
-    task: {module: fencing, host: $PRIMARY, variables: {member: $PRIMARY, method: host}}
-    command:
-      - host: $PRIMARY
-        run: |
-          sudo -u postgres touch /var/lib/fraiseql-resilience/fenced
-          sudo systemctl stop postgresql@$VERSION-$INSTANCE.service && sudo systemctl mask postgresql@$VERSION-$INSTANCE.service
-      - {host: $PRIMARY, run: "! pgrep --list-full --exact postgres"}
-    next: {success: failover, failure: unresponsive, unknown: unresponsive}
-  - id: unresponsive
-    type: runbook
-    title: PostgreSQL cannot be stopped on the old primary's host
-    runbook: primary_unresponsive
-    phase: recovery
-    seconds: 60
-    next: {success: whole, failure: escalated, unknown: escalated}
   - id: failover
     type: action
-    title: Fail over to the best standby
+    title: Fence the old primary and fail over to the best standby
     text: >-
-      If the run is killed, run it again. It continues.
-      By hand, the standby first gets the WAL that only pg_receivewal has, and is promoted after it has replayed this WAL. Stop
-      if a command fails. If the cluster does not run pg_receivewal, run only SELECT pg_promote() and CHECKPOINT in psql on the standby.
+      If the run is killed, run it again. It continues. If the primary has come back meanwhile, the run says so and changes nothing.
+      By hand, stop if a command fails. The first one fails if the primary is back. If the third one lists a process, use the runbook
+      primary_unresponsive. The standby first gets the WAL that only pg_receivewal has, and is promoted after it has replayed this WAL.
+      If the cluster does not run pg_receivewal, run only the first three
+      commands, then SELECT pg_promote() and CHECKPOINT in psql on the standby.
     phase: recovery
     seconds: 900
     destructive: reversible
@@ -151,6 +129,12 @@ steps:
     rollback: Make the old primary a standby with the playbook rejoin, then move the primary back with the playbook switchover.
     task: {playbook: failover, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
+      - {host: $PRIMARY, run: "! sudo -u postgres timeout 10 psql --command 'SELECT 1'"}
+      - host: $PRIMARY
+        run: |
+          sudo -u postgres touch /var/lib/fraiseql-resilience/fenced
+          sudo systemctl stop postgresql@$VERSION-$INSTANCE.service && sudo systemctl mask postgresql@$VERSION-$INSTANCE.service
+      - {host: $PRIMARY, run: "! pgrep --list-full --exact postgres"}
       - host: repositories
         run: |
           # Put the newest WAL of pg_receivewal into repository 1.
@@ -261,7 +245,7 @@ verification: [whole]
 drill:
   outage: true
   failures: true
-  answers: {agree: fence}
+  answers: {agree: failover}
   not_tested:
     - "A primary that hangs: it does not answer and does not stop"
 contacts:
