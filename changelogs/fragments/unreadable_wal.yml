@@ -7,7 +7,12 @@ bugfixes:
   - >-
     restore, restore_table - WAL with prepared transactions is replayed even if the backup's ``max_prepared_transactions`` is too low.
   - >-
-    rejoin, failover, restore - WAL that ends before the position in the member's control file counts as lost, not as empty.
+    rejoin, failover, restore - WAL that ends before the position in the member's control file counts as lost, not as empty. Its
+    commits are then unknown, even if other hosts have all WAL up to that position.
+  - >-
+    restore, failover - a timeout of pg_controldata is no longer taken for a member without commits, or for a damaged control file.
+  - >-
+    runbook primary_crash - a primary that has come back before the decision is no longer fenced. The playbook failover does the fencing.
   - >-
     rejoin - WAL of the new timeline that a failed start has fetched no longer hides the member's own commits.
   - >-

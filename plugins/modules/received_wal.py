@@ -138,7 +138,7 @@ timeline:
   returned: for held
   type: int
 commits:
-  description: The commits after O(lsn). None if WAL after O(lsn) is missing or damaged.
+  description: The commits after O(lsn). None if WAL after O(lsn) is missing or damaged, or if its end is lost.
   returned: for held
   type: int
 require_lsn:
@@ -189,7 +189,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operat
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, received_wal, receiver_rows
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    armed,
+    controldata_facts,
+    received_wal,
+    receiver_rows,
+)
 
 #: Seconds to wait for another run of this module on the same host.
 WAIT_SECONDS = 120.0
@@ -226,7 +231,8 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 
 def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
     if given["source"] == "standby":
-        source = received_wal.standby(armed.member(given["descriptor"] or armed.MEMBER), run=run)
+        member = armed.member(given["descriptor"] or armed.MEMBER)
+        source = received_wal.standby(member, controldata_facts.read(member, run=run))
     else:
         source = received_wal.receiver(received_wal.describe(given["descriptor"] or received_wal.REPOSITORY))
     lsn = checked_lsn(given["lsn"])

@@ -176,6 +176,18 @@ def test_a_restarted_standby_keeps_the_wal_that_it_has_not_replayed(fresh_lab: L
     assert lab.value("pg-b1", ROWS) == "500"
 
 
+def test_the_plan_counts_the_wal_of_a_member_that_is_still_starting(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab = fresh_lab
+    lab.sql("pg-a2", "ALTER SYSTEM SET restore_command = 'sleep 600'")
+    only_the_members_get_rows(lab, "pg-a2")
+    switch(lab, "kill", "pg-a1")
+    lab.said("pg-a2", f"systemctl stop {UNIT} && systemctl start --no-block {UNIT}")
+    lab.said("pg-b1", f"systemctl start {UNIT}")
+    assert eventually(lambda: answer(lab, "pg-a2", "pgrep --full 'sleep 60[0]'"), seconds=60)
+    refused = lab.play("failover", tmp_path, seconds=SECONDS, lost_primary="pg-a1")
+    assert refused.rc != 0 and "more bytes of WAL" in refused.said and "because starting" in refused.said, refused.said
+
+
 def test_a_restore_replaces_no_stopped_member_with_newer_commits(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab
     only_the_members_get_rows(lab, "pg-a2")

@@ -12,7 +12,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandError,
+    CommandTimedOut,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import (
     TimelineSwitch,
@@ -61,6 +65,10 @@ class ControlData:
         lsn = max(lsn_number(self.checkpoint_lsn), lsn_number(self.min_recovery_lsn))
         return Position(max(self.timeline, self.min_recovery_timeline), lsn)
 
+    def ends_by(self, lsn: int) -> bool:
+        """Whether no commit can follow ``lsn``. Only the clean shutdown of a primary proves that without its WAL."""
+        return self.state == "shut down" and lsn_number(self.checkpoint_lsn) <= lsn
+
 
 def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
     """The control file of a member's data directory; None if it does not exist.
@@ -73,6 +81,13 @@ def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
     try:
         done = run(argv, timeout=SECONDS)
         return parse(done.stdout + done.stderr)
+    except CommandTimedOut as error:
+        raise UnknownError(
+            f"the storage of {member['name']} does not answer: {error.message}",
+            given=str(member["data_dir"]),
+            next_step="repair the storage, then run this command again",
+            next_variables={},
+        ) from error
     except (CommandError, KeyError, ValueError) as error:
         raise UnknownError(
             f"the control file of {member['name']} cannot be read: {error}",
@@ -84,15 +99,15 @@ def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
         ) from error
 
 
-def proven_wal(member: t.Mapping[str, t.Any], *, run: Runner) -> Position:
+def proven_wal(member: t.Mapping[str, t.Any], control: ControlData | None) -> Position:
     """The member's own WAL has reached this position. If it ends earlier now, its end is lost.
 
-    A damaged control file proves nothing. That of a copy names WAL that the copy still needs.
+    A wrong checksum proves nothing. The control file of a copy names WAL that the copy still needs.
     """
-    with contextlib.suppress(UnknownError):
-        if not is_copy(member) and (control := read(member, run=run)) and control.consistent:
-            return control.newest
-    return NOWHERE
+    if control is None or not control.consistent or is_copy(member):
+        return NOWHERE
+    # The checkpoint's record only begins at its position.
+    return Position(control.newest.timeline, max(control.newest.lsn, lsn_number(control.checkpoint_lsn) + 1))
 
 
 def is_copy(member: t.Mapping[str, t.Any]) -> bool:

@@ -30,6 +30,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.controldata_facts import ControlData
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.wal_records import Written
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 
@@ -106,12 +107,11 @@ class Reading(t.NamedTuple):
 NO_WAL = "it has no WAL from the fork on"
 
 
-def segments(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> list[Path]:
-    """The member's segments with WAL from ``fork_lsn`` on."""
-    control = controldata_facts.read(member, run=run)
-    if control is None or fork_lsn is None:
+def segments(member: t.Mapping[str, t.Any], control: ControlData | None, lsn: str | None) -> list[Path]:
+    """The member's segments with WAL from ``lsn`` on."""
+    if control is None or lsn is None:
         return []
-    found = controldata_facts.segments_since(member, fork_lsn, control.wal_segment_bytes)
+    found = controldata_facts.segments_since(member, lsn, control.wal_segment_bytes)
     return [path for path in found if waldump.begun(path, control.wal_segment_bytes)]
 
 
@@ -120,7 +120,7 @@ def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Run
 
     :raises RefusedError: the disk has not enough room.
     """
-    needed = sum(path.stat().st_size for path in segments(member, fork_lsn, run=run))
+    needed = sum(path.stat().st_size for path in segments(member, controldata_facts.read(member, run=run), fork_lsn))
     free = shutil.disk_usage(FOLDER.parent).free
     if needed > free:
         raise RefusedError(
@@ -137,7 +137,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run:
 
     :raises UnknownError: the rows cannot be read. The WAL is saved in a folder ``.unfinished``.
     """
-    control, own = controldata_facts.read(member, run=run), segments(member, fork_lsn, run=run)
+    control = controldata_facts.read(member, run=run)
     owned_files.make_directory(FOLDER, mode=0o700)
     folder = FOLDER / f"{datetime.now(timezone.utc):%Y%m%dT%H%M%SZ}"
     unfinished = folder.with_suffix(".unfinished")
@@ -145,7 +145,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run:
         shutil.rmtree(unfinished, ignore_errors=True)
         unfinished.mkdir(mode=0o700)
         (unfinished / "wal").mkdir()
-        for path in own:
+        for path in segments(member, control, fork_lsn):
             shutil.copy2(path, unfinished / "wal" / path.name)
     if reading.failed:
         raise _unreadable(member, reading.gap)
@@ -175,41 +175,54 @@ def read(
 
     :param timelines: those of its history, if they are known. A failed start may have fetched WAL of others.
     """
-    control, proven = controldata_facts.read(member, run=run), controldata_facts.proven_wal(member, run=run)
-    held = segments(member, fork_lsn, run=run)
-    own = [one for one in held if not timelines or int(one.name[:8], 16) in timelines]
-    if control is None or fork_lsn is None or not (own or proven.lsn > lsn_number(fork_lsn)):
+    control = controldata_facts.read(member, run=run)
+    if control is None or fork_lsn is None:
         return Reading(Written(), NO_WAL)
-    return told(member, fork_lsn, own, control.wal_segment_bytes, proven=proven.lsn, run=run)
+
+    def own(lsn: str) -> list[Path]:
+        return [one for one in segments(member, control, lsn) if not timelines or int(one.name[:8], 16) in timelines]
+
+    after = own(fork_lsn)
+    reading = told(member, fork_lsn, after, control.wal_segment_bytes, run=run) if after else Reading(Written(), NO_WAL)
+    proven = controldata_facts.proven_wal(member, control).lsn
+    if reading.failed or reading.written.newest >= proven or control.ends_by(lsn_number(fork_lsn)):
+        return reading
+    # Lost WAL may have had commits after the fork, even if the control file names a position before it.
+    try:
+        if _end(member, own("0/0"), control.wal_segment_bytes, run) >= proven:
+            return reading
+        lost = f"its WAL ends before {lsn_text(control.newest.lsn)}, which its control file names"
+    except CommandError as error:
+        lost = str(error)
+    return Reading(reading.written, lost, failed=True)
 
 
 def told(
-    member: t.Mapping[str, t.Any],
-    fork_lsn: str,
-    own: t.Sequence[Path],
-    segment_bytes: int,
-    *,
-    proven: int = 0,
-    run: Runner,
+    member: t.Mapping[str, t.Any], fork_lsn: str, own: t.Sequence[Path], segment_bytes: int, *, run: Runner
 ) -> Reading:
-    """What these files changed from ``fork_lsn`` to the end of the newest one. Their WAL once reached ``proven``."""
+    """What these files changed from ``fork_lsn`` to the end of the newest one."""
     written, gap, reached = Written(), "", lsn_number(fork_lsn)
-    lost = proven > reached
     try:
         for timeline, first, last in stretches(reached, [path.name for path in own], segment_bytes):
-            wal = waldump.Wal(member["bin_dir"], timeline, own, segment_bytes, WALDUMP_SECONDS, run, member["os_user"])
+            wal = _wal(member, timeline, own, segment_bytes, run)
             _take(wal, first, last, written)
             if first > reached:
                 gap = f"its WAL before {lsn_text(first)} is missing"
             if wal.is_damaged(max(first, written.newest), last):
                 gap = f"its WAL of timeline {timeline} is damaged"
             reached = last
-            lost = proven > max(first, written.newest) and proven > wal.last_record().end
     except CommandError as error:
         return Reading(written, str(error), failed=True)
-    if lost:
-        return Reading(written, f"its WAL ends before {lsn_text(proven)}, which its control file names", failed=True)
     return Reading(written, gap)
+
+
+def _end(member: t.Mapping[str, t.Any], own: t.Sequence[Path], size: int, run: Runner) -> int:
+    """Where the newest timeline in these files ends. 0 without a record."""
+    return _wal(member, int(own[-1].name[:8], 16), own, size, run).last_record().end if own else 0
+
+
+def _wal(member: t.Mapping[str, t.Any], timeline: int, own: t.Sequence[Path], size: int, run: Runner) -> waldump.Wal:
+    return waldump.Wal(member["bin_dir"], timeline, own, size, WALDUMP_SECONDS, run, member["os_user"])
 
 
 def _take(wal: waldump.Wal, first: int, last: int, written: Written) -> None:

@@ -27,10 +27,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.controldata_facts import (
     NOWHERE,
+    SEGMENT,
+    ControlData,
     Position,
-    proven_wal,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import ARCHIVED
@@ -44,7 +46,6 @@ DELIVERED = Path("/var/lib/fraiseql-resilience/received-wal")
 REQUIRED = "required.json"
 #: PostgreSQL's largest segment. A larger file of a standby would fill the candidate's memory and disk.
 MOST_SEGMENT_BYTES = 2**30
-SEGMENT = re.compile(r"([0-9A-F]{8})([0-9A-F]{8})([0-9A-F]{8})(\.partial)?")
 COMMIT = re.compile(r"desc: (?:COMMIT|PREPARE)")
 #: Where the value of the option ``packed`` comes from, for error messages.
 PACKED = "the return value 'packed' of the module received_wal with state=taken"
@@ -112,10 +113,11 @@ def receiver(repository: t.Mapping[str, t.Any]) -> Source | None:
     return Source(one["name"], Path(one["directory"]), repository["bin_dir"], archives)
 
 
-def standby(member: t.Mapping[str, t.Any], *, run: Runner) -> Source:
+def standby(member: t.Mapping[str, t.Any], control: ControlData | None = None) -> Source:
     """This host's member as a source. It received WAL from the same primary as the candidate."""
     name, folder = member["name"], Path(member["data_dir"]) / "pg_wal"
-    return Source(name, folder, member["bin_dir"], recycles=True, host=name, proven=proven_wal(member, run=run))
+    proven = controldata_facts.proven_wal(member, control)
+    return Source(name, folder, member["bin_dir"], recycles=True, host=name, proven=proven)
 
 
 def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> dict[str, t.Any]:
@@ -123,11 +125,14 @@ def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> d
 
     SQL cannot tell this for a stopped member, nor for a restarted standby that has not yet replayed its own WAL.
     WAL that the member has lost counts, too, as far as its control file tells. Its commits are then unknown.
+
+    :raises UnknownError: the control file cannot be read.
     """
-    source = standby(member, run=run)
+    control, after = controldata_facts.read(member, run=run), lsn_number(lsn) if lsn else None
+    source = standby(member, control)
     with owned_files.as_owner(source.directory / "segment", reading=True):
-        found, commits = _newest_wal(source, lsn_number(lsn) if lsn else None, run)
-    if source.proven > found and lsn is not None and source.proven.lsn > lsn_number(lsn):
+        found, commits = _newest_wal(source, after, run)
+    if source.proven > found and after is not None and not (control and control.ends_by(after)):
         commits = None
     timeline, end = max(found, source.proven)
     return {"timeline": timeline or None, "end_lsn": lsn_text(end) if end else None, "commits": commits}
@@ -266,7 +271,7 @@ def wal_of(held: t.Sequence[Segment], bin_dir: str, *, run: Runner) -> waldump.W
 
 def has_record(member: t.Mapping[str, t.Any], segment: str, require_lsn: str, *, run: Runner) -> bool:
     """Whether the member has received the last record of a copy by now. The copy could then replace longer WAL."""
-    source = standby(member, run=run)
+    source = standby(member)
     with owned_files.as_owner(source.directory / "segment", reading=True):
         held = contiguous([one for one in _held(source) if one.name[:8] == segment[:8]])
         start = lsn_number(require_lsn) - 1

@@ -18,7 +18,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock imp
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged, received_wal, receiver_fork
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    controldata_facts,
+    diverged,
+    received_wal,
+    receiver_fork,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Backup
 
 ROWS = "rows.jsonl"
@@ -95,7 +100,7 @@ def _link(folders: t.Sequence[Path], wal: Path) -> list[received_wal.Segment]:
     for folder in folders:
         for path in sorted(folder.iterdir()):
             link = wal / path.name.removesuffix(receiver_fork.PARTIAL)
-            wanted = received_wal.SEGMENT.fullmatch(path.name) or path.suffix == ".history"
+            wanted = controldata_facts.SEGMENT.fullmatch(path.name) or path.suffix == ".history"
             if wanted and path.stat().st_size and not link.is_symlink():
                 link.symlink_to(path)
     return [one for one in received_wal.segments(wal) if one.path.resolve().parent == folders[0].resolve()]

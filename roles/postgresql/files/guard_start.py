@@ -143,7 +143,7 @@ def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[
             return timeline, lsn_number(held["end_lsn"])
     except (OSError, ResilienceError) as error:
         say(f"only whole segments of this member's WAL are compared, because its end cannot be read: {error}")
-    size, last = control.wal_segment_bytes, diverged.segments(member, control.checkpoint_lsn, run=run)
+    size, last = control.wal_segment_bytes, diverged.segments(member, control, control.checkpoint_lsn)
     return timeline, max((waldump.start_of(one.name, size) for one in last), default=0) + size
 
 

@@ -116,6 +116,19 @@ def test_the_wait_for_a_recovery_has_a_limit(member: replay.Member) -> None:
         replay.await_end(member, timeout=0.05, run=Host("t"))
 
 
+def test_all_tries_of_a_replay_share_its_time(member: replay.Member, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(replay, "_set", lambda *_given: None)
+    given: list[float] = []
+
+    def wait(_log: object, seconds: float) -> None:
+        given.append(seconds)
+        if len(given) == 1:
+            raise replay.SettingTooLow("max_connections is too low")
+
+    replay._replay(member, wait, 600, Host("f"))
+    assert given[0] > given[1]
+
+
 def test_a_paused_replay_ends_the_wait_at_once(member: replay.Member) -> None:
     with pytest.raises(UnknownError, match="its replay is paused"):
         replay.await_end(member, timeout=3600, run=Host("t", "paused"))

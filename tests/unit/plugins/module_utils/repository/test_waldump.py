@@ -16,9 +16,17 @@ import pytest
 import real_cluster as real
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandFailed,
+    CommandTimedOut,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import diverged, received_wal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    controldata_facts,
+    diverged,
+    received_wal,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import archive_facts, waldump
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(real.REASON is not None, reason=real.REASON or "")]
@@ -33,6 +41,12 @@ class Crashed:
     fork: str
     segment: Path
     whole: bytes
+
+    @property
+    def control(self) -> controldata_facts.ControlData:
+        control = controldata_facts.read(self.member, run=command.run)
+        assert control
+        return control
 
     def overwrite(self, position: int, content: bytes) -> None:
         with self.segment.open("r+b") as file:
@@ -84,7 +98,7 @@ def test_damage_before_a_commit_is_a_gap(crashed: Crashed, offset: int, byte: in
 
 def test_a_segment_without_its_first_page_is_not_taken_for_an_unused_one(crashed: Crashed) -> None:
     crashed.overwrite(0, bytes(waldump.PAGE))
-    assert diverged.segments(crashed.member, crashed.fork, run=command.run) == [crashed.segment]
+    assert diverged.segments(crashed.member, crashed.control, crashed.fork) == [crashed.segment]
     assert diverged.read(crashed.member, crashed.fork, run=command.run).commits is None
 
 
@@ -137,8 +151,73 @@ def test_wal_that_ends_before_the_position_in_the_control_file_is_lost(written_o
     with contextlib.nullcontext() if whole else pytest.raises(UnknownError, match="has lost the end"):
         READERS["lead"](written_out, command.run)
     # Nothing is missing if another host has all that WAL.
-    source = received_wal.standby(member, run=command.run)
+    source = received_wal.standby(member, written_out.control)
     assert received_wal.measure(source, 1, held["end_lsn"], SIZE, run=command.run)["ahead_bytes"] == 0
+
+
+def commits_after(one: Crashed, lsn: str) -> set[int | None]:
+    """As rejoin counts them, and as restore does."""
+    held = received_wal.on_disk(one.member, lsn, run=command.run)
+    return {diverged.read(one.member, lsn, run=command.run).commits, held["commits"]}
+
+
+@pytest.mark.parametrize("left", [waldump.PAGE, 0])
+def test_lost_wal_may_have_had_commits_after_all_that_other_hosts_have(written_out: Crashed, left: int) -> None:
+    written_out.overwrite(0, written_out.whole)
+    end = received_wal.on_disk(written_out.member, None, run=command.run)["end_lsn"]
+    assert commits_after(written_out, end) == {0}
+    written_out.overwrite(left, bytes(SIZE - left))
+    assert commits_after(written_out, end) == {None}
+
+
+def test_wal_without_the_record_of_its_checkpoint_is_lost(written_out: Crashed) -> None:
+    end = written_out.control.newest.lsn
+    written_out.overwrite(0, written_out.whole[: end % SIZE].ljust(SIZE, b"\0"))
+    lost = end == lsn_number(written_out.control.checkpoint_lsn)
+    assert commits_after(written_out, lsn_text(end)) == {None if lost else 0}
+
+
+def test_wal_that_ends_long_before_the_fork_is_not_lost(crashed: Crashed) -> None:
+    """A primary on an old copy of its disk has such WAL."""
+    assert diverged.read(crashed.member, "1/0", run=command.run).gap == diverged.NO_WAL
+    assert received_wal.on_disk(crashed.member, "1/0", run=command.run)["commits"] == 0
+
+
+def test_no_commit_follows_a_clean_shutdown_even_if_its_wal_is_lost() -> None:
+    with real.real_cluster() as cluster:
+        before = cluster.sql("SELECT pg_current_wal_insert_lsn()")
+        cluster.sql("CREATE TABLE notes (n int)")
+        cluster.control("data", "stop")
+        data = cluster.folder / "data"
+        for segment in (data / "pg_wal").glob("0*"):
+            segment.unlink()
+        member = {"name": "pg-a1", "bin_dir": str(cluster.bin), "data_dir": str(data), "os_user": real.become_user()}
+        end = received_wal.on_disk(member, None, run=command.run)["end_lsn"]
+        held = [received_wal.on_disk(member, lsn, run=command.run)["commits"] for lsn in (before, end)]
+        failed = [diverged.read(member, lsn, run=command.run).failed for lsn in (before, end)]
+    assert (held, failed) == ([None, 0], [True, False])
+
+
+@pytest.mark.parametrize("reader", [received_wal.on_disk, diverged.read])
+@pytest.mark.parametrize("failure", [CommandTimedOut, CommandFailed])
+def test_a_failure_of_pg_controldata_is_an_error(
+    crashed: Crashed, reader: t.Callable[..., object], failure: type[CommandFailed]
+) -> None:
+    def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
+        if argv[0].endswith("pg_controldata"):
+            raise failure("no answer", argv=argv)
+        return command.run(argv, **more)
+
+    with pytest.raises(UnknownError) as error:
+        reader(crashed.member, crashed.fork, run=run)
+    assert bool(error.value.next_shell) == (failure is CommandFailed), "only damaged data are moved away"
+
+
+def test_a_failure_of_pg_waldump_before_the_fork_hides_no_loss(crashed: Crashed) -> None:
+    def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
+        return command.run(["false"] if argv[0].endswith("pg_waldump") else argv, **more)
+
+    assert diverged.read(crashed.member, "1/0", run=run).failed
 
 
 def test_a_damaged_control_file_proves_no_wal(crashed: Crashed) -> None:
@@ -163,7 +242,7 @@ def test_old_bytes_of_a_recycled_file_are_no_position(crashed: Crashed) -> None:
 READERS: dict[str, t.Callable[[Crashed, command.Runner], object]] = {
     "end": lambda one, run: received_wal.on_disk(one.member, None, run=run),
     "lead": lambda one, run: received_wal.measure(
-        received_wal.standby(one.member, run=command.run), 1, one.fork, SIZE, run=run
+        received_wal.standby(one.member, one.control), 1, one.fork, SIZE, run=run
     ),
     "record": lambda one, run: received_wal.has_record(one.member, one.segment.name, one.fork, run=run),
     "archive": lambda one, run: archive_facts.dump(run, one.segment, one.member["bin_dir"], 60),
@@ -174,7 +253,7 @@ READERS: dict[str, t.Callable[[Crashed, command.Runner], object]] = {
 @pytest.mark.parametrize("failure", ['exec "$0" --limit=none', "kill -KILL $$"])
 def test_a_failure_of_pg_waldump_is_an_error(crashed: Crashed, reader: str, failure: str) -> None:
     def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
-        return command.run(["sh", "-c", failure, *argv], **more)
+        return command.run(["sh", "-c", failure, *argv] if argv[0].endswith("pg_waldump") else argv, **more)
 
     assert READERS[reader](crashed, command.run)
     with pytest.raises(CommandFailed, match="pg_waldump cannot read"):
