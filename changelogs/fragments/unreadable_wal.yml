@@ -10,7 +10,10 @@ bugfixes:
     rejoin, failover, restore - WAL that ends before the position in the member's control file counts as lost, not as empty. Its
     commits are then unknown, even if other hosts have all WAL up to that position.
   - >-
-    restore, failover - a timeout of pg_controldata is no longer taken for a member without commits, or for a damaged control file.
+    restore, rejoin, failover - a timeout of pg_controldata, a damaged control file and a WAL file that is cut off no longer count as
+    "no commits". After a timeout, the advice no longer moves the data away.
+  - >-
+    rejoin - a standby that has lost its timeline history is not restored without a reason if it has replayed WAL that the primary lacks.
   - >-
     runbook primary_crash - a primary that has come back before the decision is no longer fenced. The playbook failover does the fencing.
   - >-

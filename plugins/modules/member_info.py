@@ -51,7 +51,7 @@ unit:
 control:
   description: >-
     The control file, with state, system_id, timeline, checkpoint_lsn, min_recovery_lsn, min_recovery_timeline,
-    checksums, wal_segment_bytes, max_prepared_transactions and consistent. Null if there are no data. If the file
+    checksums, wal_segment_bytes, max_prepared_transactions, consistent and damaged. Null without data. If the file
     cannot be read, state is null, and reason says why.
   returned: success
   type: dict

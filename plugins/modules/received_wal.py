@@ -141,6 +141,11 @@ commits:
   description: The commits after O(lsn). None if WAL after O(lsn) is missing or damaged, or if its end is lost.
   returned: for held
   type: int
+doubt:
+  description: Why the member may have had more WAL, even of a later timeline. Empty if nothing shows that.
+  returned: for held
+  type: str
+  sample: its control file is damaged
 require_lsn:
   description:
     - WAL position (LSN) that the candidate reaches when it has replayed all of this WAL.

@@ -120,8 +120,7 @@ steps:
       If the run is killed, run it again. It continues. If the primary has come back meanwhile, the run says so and changes nothing.
       By hand, stop if a command fails. The first one fails if the primary is back. If the third one lists a process, use the runbook
       primary_unresponsive. The standby first gets the WAL that only pg_receivewal has, and is promoted after it has replayed this WAL.
-      If the cluster does not run pg_receivewal, run only the first three
-      commands, then SELECT pg_promote() and CHECKPOINT in psql on the standby.
+      If the cluster does not run pg_receivewal, run only the first three commands, then SELECT pg_promote() and CHECKPOINT in psql on the standby.
     phase: recovery
     seconds: 900
     destructive: reversible

@@ -269,7 +269,12 @@ def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dic
         if disk is None:
             return member
         if member["standing"] != "standby":
-            return {**member, "timeline": disk["timeline"], "written_lsn": disk.get("end_lsn")}
+            return {
+                **member,
+                "timeline": disk["timeline"],
+                "written_lsn": disk.get("end_lsn"),
+                "doubt": disk.get("doubt"),
+            }
         # A standby that replays from the archive may be further than the segments on its disk.
         end = max(member["written_lsn"], disk["end_lsn"] or "0/0", key=lsn_number)
         return {**member, "written_lsn": end, "replays_own_wal": False}
@@ -343,7 +348,7 @@ def _with_loss(plan: Plan, others: list[Seen]) -> Plan:
 def _unread(plan: Plan, others: list[Seen]) -> t.Iterator[str]:
     """The members that may have more WAL than the plan says."""
     for one in others:
-        if one["written_lsn"] is None and (one["timeline"] or plan.timeline) >= plan.timeline:
+        if one.get("doubt") or (one["written_lsn"] is None and (one["timeline"] or plan.timeline) >= plan.timeline):
             yield f"the WAL of {one['name']} could not be read, and is lost if {plan.candidate} lacks it"
 
 

@@ -53,6 +53,8 @@ class ControlData:
     max_prepared_transactions: int
     #: False if the file is damaged, or if restored or rewound data have not yet replayed the WAL that they need.
     consistent: bool
+    #: Its checksum is wrong, so each value may be wrong.
+    damaged: bool
 
     @property
     def shut_down(self) -> bool:
@@ -110,6 +112,20 @@ def proven_wal(member: t.Mapping[str, t.Any], control: ControlData | None) -> Po
     return Position(control.newest.timeline, max(control.newest.lsn, lsn_number(control.checkpoint_lsn) + 1))
 
 
+def doubt(member: t.Mapping[str, t.Any], control: ControlData | None, lsn: str | None) -> str:
+    """Damage that may hide WAL after ``lsn``, or after the last checkpoint. Empty if none is visible."""
+    if control is None:
+        return ""
+    if control.damaged:
+        return "its control file is damaged"
+    # PostgreSQL gives a segment its name only when the file has its full size.
+    for path in segments_since(member, lsn or control.checkpoint_lsn, control.wal_segment_bytes):
+        with contextlib.suppress(FileNotFoundError):  # A running server renames old segments.
+            if path.stat().st_size < control.wal_segment_bytes:
+                return f"its WAL file {path.name} is cut off"
+    return ""
+
+
 def is_copy(member: t.Mapping[str, t.Any]) -> bool:
     """Whether the data come from a backup or a rewind, and were not started since."""
     return (Path(member["data_dir"]) / "backup_label").exists()
@@ -126,6 +142,7 @@ def parse(text: str) -> ControlData:
     :raises KeyError: a line is missing.
     """
     said = {key.strip(): value.strip() for key, colon, value in (line.partition(":") for line in text.splitlines())}
+    damaged = "CRC checksum does not match" in text
     return ControlData(
         state=said["Database cluster state"],
         system_id=said["Database system identifier"],
@@ -136,7 +153,8 @@ def parse(text: str) -> ControlData:
         checksums=said["Data page checksum version"] != "0",
         wal_segment_bytes=int(said["Bytes per WAL segment"]),
         max_prepared_transactions=int(said["max_prepared_xacts setting"]),
-        consistent=said.get("Backup start location", "0/0") == "0/0" and "CRC checksum does not match" not in text,
+        consistent=said.get("Backup start location", "0/0") == "0/0" and not damaged,
+        damaged=damaged,
     )
 
 
@@ -168,8 +186,8 @@ def segments_since(member: t.Mapping[str, t.Any], lsn: str, segment_bytes: int) 
 
     Only the names count, so segments that PostgreSQL prepared for later use are included.
     """
-    found = []
-    for path in sorted((Path(member["data_dir"]) / "pg_wal").iterdir()):
+    found, folder = [], Path(member["data_dir"]) / "pg_wal"
+    for path in sorted(folder.iterdir()) if folder.exists() else ():
         name = SEGMENT.fullmatch(path.name)
         if name and _end(name, segment_bytes) > lsn_number(lsn):
             found.append(path)

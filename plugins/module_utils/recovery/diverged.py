@@ -184,17 +184,13 @@ def read(
 
     after = own(fork_lsn)
     reading = told(member, fork_lsn, after, control.wal_segment_bytes, run=run) if after else Reading(Written(), NO_WAL)
-    proven = controldata_facts.proven_wal(member, control).lsn
-    if reading.failed or reading.written.newest >= proven or control.ends_by(lsn_number(fork_lsn)):
+    if reading.failed:
         return reading
+    lost = controldata_facts.doubt(member, control, fork_lsn)
     # Lost WAL may have had commits after the fork, even if the control file names a position before it.
-    try:
-        if _end(member, own("0/0"), control.wal_segment_bytes, run) >= proven:
-            return reading
-        lost = f"its WAL ends before {lsn_text(control.newest.lsn)}, which its control file names"
-    except CommandError as error:
-        lost = str(error)
-    return Reading(reading.written, lost, failed=True)
+    if not (lost or control.ends_by(lsn_number(fork_lsn))):
+        lost = _lost_end(member, control, own("0/0"), reading.written.newest, run)
+    return Reading(reading.written, lost, failed=True) if lost else reading
 
 
 def told(
@@ -216,9 +212,15 @@ def told(
     return Reading(written, gap)
 
 
-def _end(member: t.Mapping[str, t.Any], own: t.Sequence[Path], size: int, run: Runner) -> int:
-    """Where the newest timeline in these files ends. 0 without a record."""
-    return _wal(member, int(own[-1].name[:8], 16), own, size, run).last_record().end if own else 0
+def _lost_end(member: t.Mapping[str, t.Any], control: ControlData, own: list[Path], seen: int, run: Runner) -> str:
+    """Why these files do not reach as far as the control file; empty if they do. ``seen``: a record in them."""
+    proven, end = controldata_facts.proven_wal(member, control).lsn, seen
+    try:
+        if own and end < proven:
+            end = _wal(member, int(own[-1].name[:8], 16), own, control.wal_segment_bytes, run).last_record().end
+    except CommandError as error:
+        return str(error)
+    return f"its WAL ends before {lsn_text(control.newest.lsn)}, which its control file names" if end < proven else ""
 
 
 def _wal(member: t.Mapping[str, t.Any], timeline: int, own: t.Sequence[Path], size: int, run: Runner) -> waldump.Wal:

@@ -125,17 +125,21 @@ def on_disk(member: t.Mapping[str, t.Any], lsn: str | None, *, run: Runner) -> d
 
     SQL cannot tell this for a stopped member, nor for a restarted standby that has not yet replayed its own WAL.
     WAL that the member has lost counts, too, as far as its control file tells. Its commits are then unknown.
-
-    :raises UnknownError: the control file cannot be read.
     """
-    control, after = controldata_facts.read(member, run=run), lsn_number(lsn) if lsn else None
-    source = standby(member, control)
+    try:
+        control = controldata_facts.read(member, run=run)
+        doubt = controldata_facts.doubt(member, control, lsn)
+    except UnknownError as error:
+        # A failover still has to compare the WAL that can be read.
+        control, doubt = None, error.message
+    source, after = standby(member, control), lsn_number(lsn) if lsn else None
     with owned_files.as_owner(source.directory / "segment", reading=True):
         found, commits = _newest_wal(source, after, run)
     if source.proven > found and after is not None and not (control and control.ends_by(after)):
         commits = None
     timeline, end = max(found, source.proven)
-    return {"timeline": timeline or None, "end_lsn": lsn_text(end) if end else None, "commits": commits}
+    ends = {"timeline": timeline or None, "end_lsn": lsn_text(end) if end else None}
+    return {**ends, "commits": None if doubt else commits, "doubt": doubt}
 
 
 def _newest_wal(source: Source, after: int | None, run: Runner) -> tuple[Position, int | None]:

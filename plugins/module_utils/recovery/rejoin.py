@@ -21,7 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core import ow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
     demotion,
@@ -109,7 +109,7 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
         return own._replace(history=controldata_facts.own_history(member, own.timeline or 1))
     except UnknownError:
         # Without its history, nothing shows how far the member's WAL belongs to the cluster's history.
-        return own._replace(timeline=None, end_lsn=None)
+        return own._replace(timeline=None, end_lsn=None, reached=(own.timeline or 1, lsn_number(own.end_lsn or "0/0")))
 
 
 def _received_timeline(member: t.Mapping[str, t.Any], control: controldata_facts.ControlData) -> int:

@@ -60,6 +60,8 @@ class Remains(t.NamedTuple):
     history: t.Sequence[TimelineSwitch] = ()
     #: Whether the data come from a backup or a rewind, and were not started since. They have no commit of their own.
     copied: bool = False
+    #: Without its history file, the member has only these to show: the number of its timeline, and its position.
+    reached: tuple[int, int] | None = None
 
     @property
     def timelines(self) -> set[int]:
@@ -143,7 +145,8 @@ def own_history(remains: Remains, source: Source) -> Ancestor | None:
     if not remains.has_data or remains.unfinished or remains.copied or remains.system_id != source.system_id:
         return None
     if remains.timeline is None:
-        return Ancestor(0, None) if remains.ended_as_primary else None
+        beyond = remains.reached is not None and not leads_to(source, *remains.reached)
+        return Ancestor(0, None) if remains.ended_as_primary or beyond else None
     ancestor = common_ancestor(remains.timeline, remains.history, source.timeline, source.history) or Ancestor(0, None)
     twin = remains.ended_as_primary and remains.timeline == source.timeline
     return ancestor if twin or ancestor.timeline != remains.timeline else None

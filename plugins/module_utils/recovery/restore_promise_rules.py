@@ -100,7 +100,7 @@ def _demand_newest(before: Before) -> None:
         return
     timeline = before.window["target"]["timeline"]
     asked = [one for one in before.held if not one.get("skipped")]
-    if unread := [one["item"] for one in asked if "commits" not in one]:
+    if unread := [one["item"] for one in asked if "commits" not in one or one.get("doubt")]:
         raise RefusedError(
             f"a restore could lose commits: the WAL of {' and '.join(unread)} cannot be read",
             next_step="repair the storage, or accept the loss with -e resilience_accept_loss=<reason>",

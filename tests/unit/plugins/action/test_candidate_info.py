@@ -123,3 +123,8 @@ def test_the_loss_includes_the_wal_of_a_stopped_member(
     assert f"{stopped} has 256 more bytes of WAL" in decide(monkeypatch, "failover", *gone, A2, **given)["msg"]
     accepted = decide(monkeypatch, "failover", *gone, A2, accept_loss="no time", **given)
     assert (accepted["held_by"], accepted["loses_bytes"], accepted["not_tested"][1:]) == (stopped, 256, [])
+
+    given["held"][0]["doubt"] = "its control file is damaged"
+    assert f"{stopped} has 256 more bytes of WAL" in decide(monkeypatch, "failover", *gone, A2, **given)["msg"]
+    accepted = decide(monkeypatch, "failover", *gone, A2, accept_loss="no time", **given)
+    assert any(f"the WAL of {stopped} could not be read" in one for one in accepted["not_tested"])

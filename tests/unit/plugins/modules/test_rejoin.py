@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import struct
@@ -177,7 +178,9 @@ class Host:
         """Return a segment with its own WAL, or one that was created early from an old segment."""
         start = (int(name[8:16], 16) << 32) + int(name[16:24], 16) * 2**24
         page = struct.pack("=HHIQ", 0xD116, 0, 1, 2**24 if ahead else start)
-        (self.data / "pg_wal" / name).write_bytes(page + b"\0" * 48)
+        with (self.data / "pg_wal" / name).open("wb") as file:
+            file.write(page)
+            file.truncate(2**24)
 
 
 @pytest.fixture
@@ -532,6 +535,17 @@ def standby(host: Host) -> Host:
     host.control = CONTROL.format(state="shut down in recovery", checkpoint="0/40000D0", minimum="0/5000148")
     host.after_start = "true|false|1|0/5000148"
     return host
+
+
+@pytest.mark.parametrize(("timeline", "refused"), [(2, False), (3, True)])
+def test_a_standby_without_its_history_is_only_restored_if_the_primary_has_been_where_it_is(
+    host: Host, timeline: int, refused: bool
+) -> None:
+    control = CONTROL.format(state="in archive recovery", checkpoint="0/40000D0", minimum="0/6000000")
+    host.control = control.replace("timeline:   0", f"timeline:   {timeline}")
+    with pytest.raises(RefusedError, match="lacks that history") if refused else contextlib.nullcontext():
+        assert module.act(host.given(), check_mode=False)["method"] == "restore"
+    assert ("restored" in host.done) != refused
 
 
 def test_a_member_whose_wal_is_removed_is_restored_with_that_reason(standby: Host) -> None:

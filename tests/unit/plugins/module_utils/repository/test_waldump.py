@@ -198,19 +198,33 @@ def test_no_commit_follows_a_clean_shutdown_even_if_its_wal_is_lost() -> None:
     assert (held, failed) == ([None, 0], [True, False])
 
 
-@pytest.mark.parametrize("reader", [received_wal.on_disk, diverged.read])
 @pytest.mark.parametrize("failure", [CommandTimedOut, CommandFailed])
-def test_a_failure_of_pg_controldata_is_an_error(
-    crashed: Crashed, reader: t.Callable[..., object], failure: type[CommandFailed]
+def test_a_failure_of_pg_controldata_hides_neither_commits_nor_wal(
+    crashed: Crashed, failure: type[CommandFailed]
 ) -> None:
     def run(argv: t.Sequence[str], **more: t.Any) -> command.Completed:
         if argv[0].endswith("pg_controldata"):
             raise failure("no answer", argv=argv)
         return command.run(argv, **more)
 
+    end = received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"]
+    held = received_wal.on_disk(crashed.member, end, run=run)
+    assert (held["end_lsn"], held["commits"]) == (end, None) and "no answer" in held["doubt"]
     with pytest.raises(UnknownError) as error:
-        reader(crashed.member, crashed.fork, run=run)
+        diverged.read(crashed.member, crashed.fork, run=run)
     assert bool(error.value.next_shell) == (failure is CommandFailed), "only damaged data are moved away"
+
+
+@pytest.mark.parametrize("size", [0, 3 * waldump.PAGE])
+def test_a_later_file_that_is_cut_off_may_have_had_commits(crashed: Crashed, size: int) -> None:
+    end = received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"]
+    later = crashed.segment.with_name(f"{int(crashed.segment.name, 16) + 1:024X}")
+    later.write_bytes(bytes(size))
+    try:
+        assert commits_after(crashed, end) == {None}
+        assert later.name in received_wal.on_disk(crashed.member, None, run=command.run)["doubt"]
+    finally:
+        later.unlink()
 
 
 def test_a_failure_of_pg_waldump_before_the_fork_hides_no_loss(crashed: Crashed) -> None:
@@ -220,13 +234,14 @@ def test_a_failure_of_pg_waldump_before_the_fork_hides_no_loss(crashed: Crashed)
     assert diverged.read(crashed.member, "1/0", run=run).failed
 
 
-def test_a_damaged_control_file_proves_no_wal(crashed: Crashed) -> None:
-    before = received_wal.on_disk(crashed.member, crashed.fork, run=command.run)
+def test_a_damaged_control_file_proves_neither_wal_nor_its_end(crashed: Crashed) -> None:
+    end = received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"]
     control = Path(crashed.member["data_dir"]) / "global" / "pg_control"
     whole, checkpoint = control.read_bytes(), slice(32, 40)
     control.write_bytes(whole[: checkpoint.start] + b"\x11" * 8 + whole[checkpoint.stop :])
     try:
-        assert received_wal.on_disk(crashed.member, crashed.fork, run=command.run) == before
+        assert received_wal.on_disk(crashed.member, None, run=command.run)["end_lsn"] == end
+        assert commits_after(crashed, end) == {None}
     finally:
         control.write_bytes(whole)
 
