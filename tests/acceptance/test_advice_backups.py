@@ -203,7 +203,7 @@ CASES = (
             play(SITE, RESTORE),
             play(RESTORE, restore_member="$primary"),
             play(RESTORE, around=small_disk),
-            play(RESTORE, around=damaged_remains),
+            play(RESTORE, accept_loss="the control file is damaged", around=damaged_remains),
         ),
     ),
     Case(
