@@ -168,6 +168,7 @@ def typed() -> t.Iterator[Typed]:
 @pytest.mark.parametrize("ahead", ["receiver", "standby"])
 def test_a_standby_gets_the_receivers_wal_and_the_old_primary_follows_it(typed: Typed, ahead: str) -> None:
     cluster, book = typed.cluster, steps("primary_crash")
+    assert typed.type("data", book["failover"]["command"][0]["run"]) != 0, "a primary that runs would be fenced"
     with typed.receiver():
         cluster.sql("INSERT INTO written VALUES (1)")
         until(lambda: rows(cluster, cluster.standby_port), "1")
