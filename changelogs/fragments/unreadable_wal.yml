@@ -22,3 +22,7 @@ bugfixes:
     failover - the WAL of a member that is still starting is compared, too.
   - >-
     failover - old bytes in a standby's recycled segment are no longer taken for the end of its WAL.
+  - >-
+    rejoin - commits that a standby has received after the fork are set aside, even if it has not replayed them.
+  - >-
+    runbook primary_crash - by hand, a primary that refuses the login no longer counts as down.

@@ -128,7 +128,7 @@ steps:
     rollback: Make the old primary a standby with the playbook rejoin, then move the primary back with the playbook switchover.
     task: {playbook: failover, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
-      - {host: $PRIMARY, run: "! sudo -u postgres timeout 10 psql --command 'SELECT 1'"}
+      - {host: $PRIMARY, run: "! sudo -u postgres pg_isready --timeout=10"}
       - host: $PRIMARY
         run: |
           sudo -u postgres touch /var/lib/fraiseql-resilience/fenced

@@ -277,7 +277,7 @@ def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dic
             }
         # A standby that replays from the archive may be further than the segments on its disk.
         end = max(member["written_lsn"], disk["end_lsn"] or "0/0", key=lsn_number)
-        return {**member, "written_lsn": end, "replays_own_wal": False}
+        return {**member, "written_lsn": end, "replays_own_wal": False, "doubt": disk.get("doubt")}
 
     return {**cluster, "members": [corrected(member) for member in _members(cluster)]}
 

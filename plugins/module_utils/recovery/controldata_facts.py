@@ -11,6 +11,7 @@ import typing as t
 from dataclasses import dataclass
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     CommandError,
@@ -119,10 +120,11 @@ def doubt(member: t.Mapping[str, t.Any], control: ControlData | None, lsn: str |
     if control.damaged:
         return "its control file is damaged"
     # PostgreSQL gives a segment its name only when the file has its full size.
-    for path in segments_since(member, lsn or control.checkpoint_lsn, control.wal_segment_bytes):
-        with contextlib.suppress(FileNotFoundError):  # A running server renames old segments.
-            if path.stat().st_size < control.wal_segment_bytes:
-                return f"its WAL file {path.name} is cut off"
+    with owned_files.as_owner(Path(member["data_dir"]) / "pg_wal" / "segment", reading=True):
+        for path in segments_since(member, lsn or control.checkpoint_lsn, control.wal_segment_bytes):
+            with contextlib.suppress(FileNotFoundError):  # A running server renames old segments.
+                if path.stat().st_size < control.wal_segment_bytes:
+                    return f"its WAL file {path.name} is cut off"
     return ""
 
 

@@ -95,6 +95,11 @@ class Reading(t.NamedTuple):
         return len(self.written.changing() | self.written.only_committed) or (None if self.gap else 0)
 
     @property
+    def may_have_commits(self) -> bool:
+        """False only if no commit that changed data can follow the fork."""
+        return self.gap != NO_WAL and self.commits != 0
+
+    @property
     def answered(self) -> bool:
         """Whether a commit that changed data may have stopped waiting.
 
@@ -132,7 +137,9 @@ def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Run
         )
 
 
-def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run: Runner) -> tuple[str, int]:
+def keep(
+    member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, with_rows: bool, run: Runner
+) -> tuple[str, int]:
     """Save what only this stopped member has. Returns the folder with ``wal`` and ``rows.jsonl``, and the rows' number.
 
     :raises UnknownError: the rows cannot be read. The WAL is saved in a folder ``.unfinished``.
@@ -150,7 +157,7 @@ def keep(member: t.Mapping[str, t.Any], fork_lsn: str, reading: Reading, *, run:
     if reading.failed:
         raise _unreadable(member, reading.gap)
     written = reading.written
-    rows, tables = read_rows(member, written, run=run) if written.transactions else ([], {})
+    rows, tables = read_rows(member, written, run=run) if with_rows and written.transactions else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
         "member": member["name"],
@@ -189,7 +196,10 @@ def read(
     lost = controldata_facts.doubt(member, control, fork_lsn)
     # Lost WAL may have had commits after the fork, even if the control file names a position before it.
     if not (lost or control.ends_by(lsn_number(fork_lsn))):
-        lost = _lost_end(member, control, own("0/0"), reading.written.newest, run)
+        # Before the fork, and on another timeline, a standby may have replayed from the files of that other timeline.
+        past = control.newest.lsn > lsn_number(fork_lsn) and control.newest.timeline in timelines
+        replayed = own("0/0") if past else segments(member, control, "0/0")
+        lost = _lost_end(member, control, replayed, reading.written.newest, run)
     return Reading(reading.written, lost, failed=True) if lost else reading
 
 

@@ -44,7 +44,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoi
     Method,
     Remains,
     Source,
+    beyond,
     decide,
+    forks_ahead,
     leads_to,
     own_history,
 )
@@ -92,6 +94,7 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
     unfinished = begun_before if begun_before == "rewind" else None
     copied = controldata_facts.is_copy(member)
     known = Remains(member["name"], True, unfinished=unfinished, system_id=control.system_id, copied=copied)
+    known = known._replace(data_timeline=control.newest.timeline)
     running = _running(member, run)
     if running is not None:
         in_recovery, streams, timeline, end = running
@@ -147,6 +150,9 @@ def plan(member: t.Mapping[str, t.Any], primary: Primary, *, accept_loss: bool) 
     own = None if accept_loss else witness(member, remains, source, run=primary.run)
     if own is not None and own.commits != 0:
         raise history_rules.refusal(source.name, source.timeline, [own])
+    for fork in forks_ahead(remains, source, decision):
+        if diverged.read(member, fork.lsn, {fork.parent}, run=primary.run).may_have_commits:
+            return beyond(fork, source, decision)
     return decision
 
 
@@ -173,7 +179,7 @@ def act(
         diverged.demand_room(member, fork_lsn, run=run)
     if method in (Method.START, Method.REWIND) or fork_lsn is not None:
         _stop(member, timeouts["stop"], run)
-    done = {**_remembered(_set_aside(member, fork_lsn, keep, run)), "tried": [], "deferred": False}
+    done = {**_remembered(_set_aside(member, fork_lsn, decision.timelines, keep, run)), "tried": [], "deferred": False}
     if method is not Method.RESTORE:
         problem = _rewind(member, primary, timeouts["rewind"]) if method is Method.REWIND else None
         problem = problem or _follow(member, primary, timeouts["follow"])
@@ -208,25 +214,30 @@ def _stop(member: t.Mapping[str, t.Any], timeout: float, run: Runner) -> None:
     restore.Place.of(member).forget_killed()
 
 
-def _set_aside(member: t.Mapping[str, t.Any], fork_lsn: str | None, keep: bool, run: Runner) -> dict[str, t.Any]:
+def _set_aside(
+    member: t.Mapping[str, t.Any], fork_lsn: str | None, timelines: t.Collection[int], keep: bool, run: Runner
+) -> dict[str, t.Any]:
     """Save what only the stopped member has, and describe it as the module's result does."""
     nothing = {"kept": None, "kept_transactions": 0, "kept_rows": 0, "kept_changes": False}
     if fork_lsn is None:
         return nothing
-    remains = look(member, run=run)
-    reading = diverged.read(member, fork_lsn, remains.timelines, run=run)
+    remains, timeline = look(member, run=run), max(timelines)
+    reading = diverged.read(member, fork_lsn, timelines, run=run)
     if reading.gap == diverged.NO_WAL:
         return nothing
     waited = remains.ended_as_primary and _waited(member, fork_lsn, reading, run)
-    folder, rows = diverged.keep(member, fork_lsn, reading, run=run) if keep else (None, 0)
+    # The server that reads the rows stays on the timeline of the control file.
+    with_rows = remains.data_timeline == timeline
+    unread = f"its data are not on timeline {timeline}, so its rows are only in that WAL"
+    folder, rows = diverged.keep(member, fork_lsn, reading, with_rows=with_rows, run=run) if keep else (None, 0)
     return {
         "kept": folder,
         "kept_transactions": reading.written.transactions if keep else reading.commits or 0,
         "kept_rows": rows,
         "kept_changes": reading.commits != 0,
-        "uncounted": reading.gap,
+        "uncounted": reading.gap or (unread if keep and reading.commits and not with_rows else ""),
         "fork_lsn": fork_lsn,
-        "timeline": remains.timeline,
+        "timeline": timeline,
         "waited": waited,
     }
 

@@ -15,7 +15,9 @@ crashed                                                   rewind
 has unusable data (an interrupted rewind or restore),
 or a history that cannot be compared                      restore
 
-A member with commits on a history of its own (:func:`own_history`) returns only if a person accepts their loss.
+Neither a control file nor a restarted server names WAL that a standby has only received. So its files are read after
+each of :func:`forks_ahead`, too. A member with commits on a history of its own (:func:`own_history`) returns only if a
+person accepts their loss.
 """
 
 from __future__ import annotations
@@ -53,6 +55,8 @@ class Remains(t.NamedTuple):
     system_id: str | None = None
     shut_down: bool = False
     timeline: int | None = None
+    #: The timeline in its control file. A standby may have received WAL of a later one.
+    data_timeline: int = 0
     #: All WAL that the member wrote, or received and replayed, is at or before this position. For a primary that was
     #: shut down, its last record begins here: the shutdown checkpoint.
     end_lsn: str | None = None
@@ -93,6 +97,8 @@ class Decision:
     method: Method
     reason: str
     fork_lsn: str | None = None
+    #: The timelines of its own WAL after the fork. It may have files of others, too.
+    timelines: t.Collection[int] = ()
     #: The member was a standby on the primary's timeline.
     same_timeline: bool = False
 
@@ -124,16 +130,31 @@ def decide(remains: Remains, source: Source) -> Decision:
     if remains.ended_as_primary and remains.timeline == source.timeline:
         # Two primaries wrote WAL on the same timeline. Nothing can tell it apart, not even pg_rewind.
         reason = f"it and {source.name} were both primary on timeline {source.timeline}"
-        return Decision(Method.RESTORE, reason, ancestor.lsn)
+        return Decision(Method.RESTORE, reason, ancestor.lsn, remains.timelines)
     if diverged(remains, ancestor):
-        return Decision(Method.REWIND, _apart(remains, source, ancestor), ancestor.lsn)
+        return Decision(Method.REWIND, _apart(remains, source, ancestor), ancestor.lsn, remains.timelines)
     same = remains.timeline == source.timeline
     if remains.in_recovery:
         return Decision(Method.WAIT, f"{source.name} has all its WAL, and it catches up by itself", same_timeline=same)
     if remains.ended_as_primary and not remains.shut_down:
         # Only crash recovery shows how much WAL reached the disk. pg_rewind runs it first.
-        return Decision(Method.REWIND, "it crashed, so it may have WAL that no other member has", ancestor.lsn)
+        reason = "it crashed, so it may have WAL that no other member has"
+        return Decision(Method.REWIND, reason, ancestor.lsn, remains.timelines)
     return Decision(Method.START, f"{source.name} has all its WAL", same_timeline=same)
+
+
+def forks_ahead(remains: Remains, source: Source, decision: Decision) -> list[TimelineSwitch]:
+    """The forks that the member's data have not passed, if ``decision`` would drop its WAL after them unread."""
+    if decision.fork_lsn or decision.method is Method.NONE or remains.unfinished or remains.copied:
+        return []
+    return [switch for switch in source.history if switch.parent >= remains.data_timeline]
+
+
+def beyond(fork: TimelineSwitch, source: Source, decision: Decision) -> Decision:
+    """The decision for a member that may have commits after one of :func:`forks_ahead`."""
+    method = Method.RESTORE if decision.method is Method.RESTORE else Method.REWIND
+    reason = f"it may have received commits after {fork.lsn}, where {source.name} left timeline {fork.parent}"
+    return Decision(method, reason, fork.lsn, {fork.parent})
 
 
 def own_history(remains: Remains, source: Source) -> Ancestor | None:
@@ -145,8 +166,8 @@ def own_history(remains: Remains, source: Source) -> Ancestor | None:
     if not remains.has_data or remains.unfinished or remains.copied or remains.system_id != source.system_id:
         return None
     if remains.timeline is None:
-        beyond = remains.reached is not None and not leads_to(source, *remains.reached)
-        return Ancestor(0, None) if remains.ended_as_primary or beyond else None
+        astray = remains.reached is not None and not leads_to(source, *remains.reached)
+        return Ancestor(0, None) if remains.ended_as_primary or astray else None
     ancestor = common_ancestor(remains.timeline, remains.history, source.timeline, source.history) or Ancestor(0, None)
     twin = remains.ended_as_primary and remains.timeline == source.timeline
     return ancestor if twin or ancestor.timeline != remains.timeline else None

@@ -100,9 +100,10 @@ def _demand_newest(before: Before) -> None:
         return
     timeline = before.window["target"]["timeline"]
     asked = [one for one in before.held if not one.get("skipped")]
-    if unread := [one["item"] for one in asked if "commits" not in one or one.get("doubt")]:
+    if unread := {one["item"]: one.get("doubt") for one in asked if "commits" not in one or one.get("doubt")}:
+        doubts = "".join(f". {name}: {doubt}" for name, doubt in unread.items() if doubt)
         raise RefusedError(
-            f"a restore could lose commits: the WAL of {' and '.join(unread)} cannot be read",
+            f"a restore could lose commits: the WAL of {' and '.join(unread)} cannot be read{doubts}",
             next_step="repair the storage, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={},
         )

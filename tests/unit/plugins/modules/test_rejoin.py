@@ -76,6 +76,7 @@ class Host:
         self.rewind_fails = False
         self.restore_helps = True
         self.told = ""
+        self.last_record = ""
         self.slot = "physical|0/6000000|1"
         self.wal_status = "reserved"
         self.slot_changes: list[str] = []
@@ -111,7 +112,7 @@ class Host:
                 raise CommandFailed("systemd-run ended with exit code 1", argv=argv, rc=1)
             return ""
         if program == "pg_waldump":
-            return self.told
+            return self.told if "--rmgr" in " ".join(argv) else self.told or self.last_record
         if "pg_database" in argv[-1]:
             return '{"5": "orders", "1": "template1"}'
         if "FROM pg_authid" in stdin:
@@ -173,6 +174,11 @@ class Host:
             "rewind_timeout": 1.0, "restore_timeout": 1.0, "follow_timeout": 0.0, "descriptor": str(self.descriptor),
             "accept_loss": None, "restore": "if_needed", **more,
         }  # fmt: skip
+
+    def replayed_up_to_the_fork(self, state: str = "shut down in recovery") -> None:
+        self.control = CONTROL.format(state=state, checkpoint="0/40000D0", minimum="0/5000148")
+        self.segment("000000010000000000000005")
+        self.told, self.last_record = "", "lsn: 0/5000110, prev"
 
     def segment(self, name: str, *, ahead: bool = False) -> None:
         """Return a segment with its own WAL, or one that was created early from an old segment."""
@@ -354,7 +360,7 @@ def test_the_run_that_completes_a_rejoin_reports_the_rows_of_the_failed_one(host
     host.told, host.after_start = TOLD, None
     with pytest.raises(UnknownError, match="2 rows that only it had are in"):
         module.act(host.given(), check_mode=False)
-    host.control = CONTROL.format(state="shut down in recovery", checkpoint="0/40000D0", minimum="0/5000148")
+    host.replayed_up_to_the_fork()
     host.after_start = "true|true|2|0/7000000"
     assert module.act(host.given(), check_mode=False)["kept_rows"] == 2
     # The member streams now, but the playbook is killed before it signs its verdict.
@@ -510,9 +516,9 @@ def test_an_interrupted_restore_is_recognised_by_its_missing_control_file(host: 
 
 def test_a_crash_just_after_a_promotion_is_recognised_as_a_primarys(host: Host) -> None:
     """The control file contains the end of the recovery until the first checkpoint."""
-    host.control = CONTROL.format(state="in production", checkpoint="0/4000028", minimum="0/5000000")
+    host.replayed_up_to_the_fork("in production")
     assert module.act(host.given(), check_mode=True)["method"] == "rewind"
-    host.control = CONTROL.format(state="in archive recovery", checkpoint="0/4000028", minimum="0/5000000")
+    host.replayed_up_to_the_fork("in archive recovery")
     assert module.act(host.given(), check_mode=True)["method"] == "start"
 
 
@@ -532,7 +538,7 @@ DETAIL:  max_connections = 50 is a lower setting than on the primary server, whe
 @pytest.fixture
 def standby(host: Host) -> Host:
     """A stopped standby that does not stream after its start."""
-    host.control = CONTROL.format(state="shut down in recovery", checkpoint="0/40000D0", minimum="0/5000148")
+    host.replayed_up_to_the_fork()
     host.after_start = "true|false|1|0/5000148"
     return host
 
@@ -546,6 +552,17 @@ def test_a_standby_without_its_history_is_only_restored_if_the_primary_has_been_
     with pytest.raises(RefusedError, match="lacks that history") if refused else contextlib.nullcontext():
         assert module.act(host.given(), check_mode=False)["method"] == "restore"
     assert ("restored" in host.done) != refused
+
+
+@pytest.mark.parametrize("fetched", [False, True], ids=["", "and WAL of the new timeline"])
+def test_commits_that_a_standby_has_only_received_are_saved_before_its_start(standby: Host, fetched: bool) -> None:
+    standby.told, standby.after_start = TOLD, "true|true|2|0/7000000"
+    if fetched:
+        (standby.data / "pg_wal" / "00000002.history").write_text(HISTORY, encoding="utf-8")
+        standby.segment("000000020000000000000005")
+    answer = module.act(standby.given(), check_mode=False)
+    assert standby.done == ["masked", "read", "checkpoint", "rewind", "unmasked", "started as standby"]
+    assert (answer["kept_rows"], answer["timeline"], answer["waited"]) == (2, 1, False)
 
 
 def test_a_member_whose_wal_is_removed_is_restored_with_that_reason(standby: Host) -> None:
@@ -608,7 +625,10 @@ def test_commits_of_a_newer_timeline_are_given_up_only_with_a_reason(host: Host,
     # The module cannot know whether clients commit on pg-a2, so it prints no command that fences it.
     assert (host.done, error.value.next_variables) == ([], None)
     assert "resilience_lost_primary=pg-a2" in str(error.value.next_step)
-    assert module.act(host.given(accept_loss="a mistake"), check_mode=False)["kept_rows"] == 2
+    done = module.act(host.given(accept_loss="a mistake"), check_mode=False)
+    # Without its standby.signal, a server replays only the timeline of its control file.
+    rows = (2, False) if state == "in production" else (0, True)
+    assert (done["kept_transactions"], done["kept_rows"], bool(done["uncounted"])) == (1, *rows)
 
 
 def test_a_member_that_does_not_stream_after_its_restore_is_an_error(host: Host) -> None:

@@ -44,7 +44,7 @@ def test_the_newest_state_needs_the_repository_host_or_an_accepted_loss() -> Non
         ({"timeline": 2, "commits": None}, "the WAL of pg-a2 is newer"),
         ({"timeline": 3, "commits": 0}, "the WAL of pg-a2 is newer"),
         ({"msg": "input/output error"}, "the WAL of pg-a2 cannot be read"),
-        ({"timeline": None, "commits": None, "doubt": "no answer"}, "the WAL of pg-a2 cannot be read"),
+        ({"timeline": None, "commits": None, "doubt": "no answer"}, "the WAL of pg-a2 cannot be read.*no answer"),
     ],
 )
 def test_a_member_with_newer_commits_is_not_replaced(disk: dict[str, t.Any], said: str) -> None:
