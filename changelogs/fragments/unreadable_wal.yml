@@ -26,3 +26,7 @@ bugfixes:
     rejoin - commits that a standby has received after the fork are set aside, even if it has not replayed them.
   - >-
     runbook primary_crash - by hand, a primary that refuses the login no longer counts as down.
+  - >-
+    rejoin - the rows of pg_receivewal are counted even if a standby had a part of them.
+  - >-
+    rejoin - a second run no longer takes a standby whose rows were read for a primary whose commits no standby has confirmed.

@@ -72,7 +72,7 @@ options:
     type: float
     default: 86400
   known_forks:
-    description: V(read) skips the WAL after these positions (LSN), because a member has kept its rows.
+    description: V(read) skips the WAL after these positions (LSN), because their primary has kept its rows.
     type: list
     elements: str
     default: []

@@ -128,6 +128,10 @@ uncounted:
   returned: if the member had WAL of its own
   type: str
   sample: its WAL of timeline 1 is damaged
+whole:
+  description: Whether the member was the primary, and all its own WAL was read. Then no other host has more of it.
+  returned: if the member had WAL of its own
+  type: bool
 waited:
   description: >-
     Whether the member was a primary whose commits waited for a synchronous standby. False if its WAL shows that one of

@@ -155,7 +155,7 @@ def set_aside(
 
 def _counted(one: Record) -> str:
     if not one["kept"]:
-        return f"{one['kept_transactions']} transactions that only {one['name']} had are dropped without a copy"
+        return f"{one['kept_transactions']} transactions that only {one['name']} had are not saved"
     where = f"set aside in {one['kept']} on {one['name']}"
     if one["kept_rows"] is None:
         return f"WAL with an unknown number of rows is {where}" + (f" ({one['problem']})" if "problem" in one else "")

@@ -225,31 +225,44 @@ def _set_aside(
     reading = diverged.read(member, fork_lsn, timelines, run=run)
     if reading.gap == diverged.NO_WAL:
         return nothing
-    waited = remains.ended_as_primary and _waited(member, fork_lsn, reading, run)
     # The server that reads the rows stays on the timeline of the control file.
     with_rows = remains.data_timeline == timeline
     unread = f"its data are not on timeline {timeline}, so its rows are only in that WAL"
-    folder, rows = diverged.keep(member, fork_lsn, reading, with_rows=with_rows, run=run) if keep else (None, 0)
-    return {
-        "kept": folder,
+    uncounted = reading.gap or (unread if keep and reading.commits and not with_rows else "")
+    # That server makes a standby's data look like a primary's, and writes commits. So the first run's record counts.
+    first = next((one for one in unreported() if one["fork_lsn"] == fork_lsn), None) or {
+        "whole": remains.ended_as_primary,
+        "waited": remains.ended_as_primary and _waited(member, reading, run),
+    }
+    found = {
+        **nothing,
         "kept_transactions": reading.written.transactions if keep else reading.commits or 0,
-        "kept_rows": rows,
         "kept_changes": reading.commits != 0,
-        "uncounted": reading.gap or (unread if keep and reading.commits and not with_rows else ""),
+        "uncounted": uncounted,
         "fork_lsn": fork_lsn,
         "timeline": timeline,
-        "waited": waited,
+        "whole": first["whole"] and not uncounted,
+        "waited": first["waited"],
     }
+    if not keep:
+        return found
+    if not reading.failed:
+        _remembered(found)
+    folder, rows = diverged.keep(member, fork_lsn, reading, with_rows=with_rows, run=run)
+    return {**found, "kept": folder, "kept_rows": rows}
 
 
 def _remembered(set_aside: dict[str, t.Any]) -> dict[str, t.Any]:
     """What this run has set aside, or else what an earlier run has that did not end."""
     earlier = unreported()
-    if set_aside["kept_changes"]:
-        others = [one for one in earlier if one["fork_lsn"] != set_aside["fork_lsn"]]
-        owned_files.write(STATE.with_name(UNREPORTED), json.dumps([*others, set_aside]) + "\n")
-        return set_aside
-    return earlier[-1] if earlier else set_aside
+    if not set_aside["kept_changes"]:
+        return earlier[-1] if earlier else set_aside
+    same = [one for one in earlier if one["fork_lsn"] == set_aside["fork_lsn"]]
+    # The server that has read the rows may have recycled WAL that the earlier run has counted.
+    most = max([set_aside, *same], key=lambda one: (one["kept_rows"], one["kept_transactions"]))
+    others = [one for one in earlier if one not in same]
+    owned_files.write(STATE.with_name(UNREPORTED), json.dumps([*others, most]) + "\n")
+    return most
 
 
 def unreported() -> list[dict[str, t.Any]]:
@@ -257,11 +270,8 @@ def unreported() -> list[dict[str, t.Any]]:
     return list(json.loads(owned_files.read(STATE.with_name(UNREPORTED)) or "[]"))
 
 
-def _waited(member: t.Mapping[str, t.Any], fork_lsn: str, reading: diverged.Reading, run: Runner) -> bool:
+def _waited(member: t.Mapping[str, t.Any], reading: diverged.Reading, run: Runner) -> bool:
     """Whether the member's commits after the fork waited for a synchronous standby, by its settings and its WAL."""
-    # An earlier run has written commits of its own since then, when it read the rows.
-    if earlier := [one["waited"] for one in unreported() if one["fork_lsn"] == fork_lsn]:
-        return all(earlier)
     server = [f"{member['bin_dir']}/postgres", f"--config-file={member['config_dir']}/postgresql.conf"]
     # PostgreSQL only accepts -C as the first option.
     names, level = (

@@ -100,6 +100,13 @@ def test_the_wal_of_a_restarted_standby_ends_where_its_disk_says(monkeypatch: py
     assert "pg-a2 may hold acknowledged rows" in decide(monkeypatch, "failover", *members)["msg"]
 
 
+def test_a_restarted_standby_with_a_damaged_wal_file_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
+    members = member("pg-a1", "unseen", written_lsn=None), A2, {**B1, "replays_own_wal": True}
+    held = [{"item": "pg-b1", "timeline": 3, "end_lsn": "0/10", "doubt": "its WAL file is cut off"}]
+    plan = decide(monkeypatch, "failover", *members, held=held)
+    assert any("the WAL of pg-b1 could not be read" in one for one in plan["not_tested"])
+
+
 @pytest.mark.parametrize(("timeline", "refused"), [(2, False), (3, True), (4, True), (None, True)])
 def test_a_stopped_member_of_an_earlier_timeline_has_confirmed_nothing(
     monkeypatch: pytest.MonkeyPatch, timeline: int | None, refused: bool
