@@ -12,7 +12,7 @@
 - name: rows_counted | Save rows that exist only in the WAL of pg_receivewal
   fraiseql.resilience.received_wal:
     state: read
-    known_forks: "{{ on_members.results | map(attribute='set_aside') | flatten | selectattr('whole') | map(attribute='fork_lsn') }}"
+    saved: "{{ on_members.results | map(attribute='set_aside') | flatten }}"
   # Ansible evaluates this host even if it skips the task.
   delegate_to: &repository "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
   register: only_received

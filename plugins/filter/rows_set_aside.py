@@ -70,7 +70,7 @@ def rows_set_aside(
     accepted = {timeline: why for one in members for timeline, why in one["accepted"].items()}
     folders = receiver.get("folders", [])
     forks += [one["fork_lsn"] for one in folders]
-    received = [one for one in folders if one["fork_lsn"] not in {own["fork_lsn"] for own in kept if own["whole"]}]
+    received = [one for one in folders if not history_rules.is_saved(one, kept)]
     # Without a history of its own, pg_receivewal's old directory only has WAL that the primary has, too.
     kinds = [witness["kind"] for one in histories for witness in one.get("witnesses", [])]
     if receiver.get("kept") and history_rules.RECEIVER in kinds:

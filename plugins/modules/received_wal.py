@@ -71,10 +71,10 @@ options:
     description: Seconds that V(read) may take for each folder.
     type: float
     default: 86400
-  known_forks:
-    description: V(read) skips the WAL after these positions (LSN), because their primary has kept its rows.
+  saved:
+    description: Results of M(fraiseql.resilience.rejoin). V(read) skips WAL whose primary has saved all its rows.
     type: list
-    elements: str
+    elements: dict
     default: []
   packed:
     description: Return value C(packed) of V(taken), for V(delivered).
@@ -197,6 +197,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     armed,
     controldata_facts,
+    history_rules,
     received_wal,
     receiver_rows,
 )
@@ -253,7 +254,7 @@ def read(repository: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool
     found, changed = [], False
     for folder in receiver_rows.unreported(Path(receiver["directory"])) if receiver else []:
         one = {"kept": str(folder), "kept_rows": None, **receiver_rows.about(folder, place.user, run)}
-        wanted = one["fork_lsn"] not in given["known_forks"]
+        wanted = not history_rules.is_saved(one, given["saved"])
         if wanted and not check_mode:
             try:
                 one["kept_rows"] = receiver_rows.read(
@@ -278,7 +279,7 @@ def main() -> None:
             "seconds": {"type": "float", "default": 300},
             "repo": {"type": "int", "default": 1},
             "timeout": {"type": "float", "default": 86400},
-            "known_forks": {"type": "list", "elements": "str", "default": []},
+            "saved": {"type": "list", "elements": "dict", "default": []},
             "packed": {"type": "str", "no_log": True},
             "require_lsn": {"type": "str"},
             "descriptor": {"type": "path"},

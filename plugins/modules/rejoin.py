@@ -128,8 +128,8 @@ uncounted:
   returned: if the member had WAL of its own
   type: str
   sample: its WAL of timeline 1 is damaged
-whole:
-  description: Whether the member was the primary, and all its own WAL was read. Then no other host has more of it.
+was_primary:
+  description: Whether the member wrote that WAL itself. A standby may have received only a part of it.
   returned: if the member had WAL of its own
   type: bool
 waited:

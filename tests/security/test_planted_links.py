@@ -149,7 +149,7 @@ def diverged_kept(host: Host) -> None:
         ),
         mock.patch.object(diverged, "segments", lambda *_a, **_k: [host.data / "pg_wal" / SEGMENT]),
     ):
-        diverged.keep(host.member, "0/1", diverged.Reading(diverged.Written()), run=run)
+        diverged.keep(host.member, "0/1", diverged.Reading(diverged.Written()), with_rows=True, run=run)
 
 
 def recorded(host: Host) -> None:

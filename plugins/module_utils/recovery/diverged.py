@@ -157,7 +157,7 @@ def keep(
     if reading.failed:
         raise _unreadable(member, reading.gap)
     written = reading.written
-    rows, tables = read_rows(member, written, run=run) if with_rows and written.transactions else ([], {})
+    rows, tables = read_rows(member, written, run=run) if with_rows and reading.commits else ([], {})
     owned_files.write(unfinished / "rows.jsonl", "".join(f"{row}\n" for row in rows))
     about = {
         "member": member["name"],

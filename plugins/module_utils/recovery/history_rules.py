@@ -153,6 +153,12 @@ def set_aside(
     return Check("no_acknowledged_row_set_aside", verdict, ". ".join([*(lines or ["no row was set aside"]), *doubts]))
 
 
+def is_saved(received: Record, kept: t.Iterable[Record]) -> bool:
+    """Whether the primary that wrote this WAL of pg_receivewal has saved all its rows. A standby may have fewer."""
+    complete = (one for one in kept if one.get("was_primary") and one["kept"] and not one["uncounted"])
+    return any(all(one[key] == received[key] for key in ("timeline", "fork_lsn")) for one in complete)
+
+
 def _counted(one: Record) -> str:
     if not one["kept"]:
         return f"{one['kept_transactions']} transactions that only {one['name']} had are not saved"

@@ -231,7 +231,7 @@ def _set_aside(
     uncounted = reading.gap or (unread if keep and reading.commits and not with_rows else "")
     # That server makes a standby's data look like a primary's, and writes commits. So the first run's record counts.
     first = next((one for one in unreported() if one["fork_lsn"] == fork_lsn), None) or {
-        "whole": remains.ended_as_primary,
+        "was_primary": remains.ended_as_primary,
         "waited": remains.ended_as_primary and _waited(member, reading, run),
     }
     found = {
@@ -241,7 +241,7 @@ def _set_aside(
         "uncounted": uncounted,
         "fork_lsn": fork_lsn,
         "timeline": timeline,
-        "whole": first["whole"] and not uncounted,
+        "was_primary": bool(first.get("was_primary")),
         "waited": first["waited"],
     }
     if not keep:

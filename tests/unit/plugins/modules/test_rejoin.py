@@ -565,6 +565,18 @@ def test_commits_that_a_standby_has_only_received_are_saved_before_its_start(sta
     assert (answer["kept_rows"], answer["timeline"], answer["waited"]) == (2, 1, False)
 
 
+def test_the_wal_of_a_copy_is_not_its_own(standby: Host) -> None:
+    standby.told = TOLD
+    (standby.data / "backup_label").touch()
+    assert module.act(standby.given(), check_mode=True)["method"] == "start"
+
+
+def test_a_standby_may_have_replayed_up_to_the_fork_from_a_file_of_the_new_timeline(standby: Host) -> None:
+    wal = standby.data / "pg_wal"
+    (wal / "000000010000000000000005").rename(wal / "000000020000000000000005")
+    assert module.act(standby.given(), check_mode=True)["method"] == "start"
+
+
 def test_a_standby_stays_one_that_has_confirmed_its_commits_after_a_failed_reading(standby: Host) -> None:
     standby.told, standby.after_start, standby.reading_fails = TOLD, "true|true|2|0/7000000", True
     with pytest.raises(UnknownError, match="could not read the rows"):
@@ -572,7 +584,7 @@ def test_a_standby_stays_one_that_has_confirmed_its_commits_after_a_failed_readi
     standby.control = CONTROL.format(state="shut down", checkpoint="0/50001D0", minimum="0/0")
     standby.reading_fails = False
     answer = module.act(standby.given(), check_mode=False)
-    assert (answer["kept_rows"], answer["waited"], answer["whole"]) == (2, False, False)
+    assert (answer["kept_rows"], answer["waited"], answer["was_primary"]) == (2, False, False)
 
 
 def test_a_later_run_that_finds_less_wal_reports_the_rows_of_the_first(
@@ -585,7 +597,7 @@ def test_a_later_run_that_finds_less_wal_reports_the_rows_of_the_first(
         module.act(host.given(), check_mode=False)
     host.told = TOLD.splitlines()[1]
     answer = module.act(host.given(keep_diverged=False), check_mode=False)
-    assert (answer["kept_rows"], answer["whole"]) == (2, True)
+    assert (answer["kept_rows"], answer["was_primary"]) == (2, True)
 
 
 def test_a_member_whose_wal_is_removed_is_restored_with_that_reason(standby: Host) -> None:

@@ -85,9 +85,8 @@ def test_a_single_member_waits_for_no_repository() -> None:
 
 KEPT = {
     "kept": "/d/1", "kept_rows": 500, "kept_transactions": 7, "kept_changes": True, "fork_lsn": "0/50", "timeline": 9,
-    "whole": False,
 }  # fmt: skip
-WAITED = {**KEPT, "waited": True, "whole": True}
+WAITED = {**KEPT, "waited": True, "was_primary": True, "uncounted": ""}
 
 
 def asked(accepted: t.Any = None, **members: t.Any) -> list[dict[str, t.Any]]:
@@ -147,9 +146,12 @@ def test_rows_that_a_member_has_too_count_once_and_both_records_end() -> None:
     ]
 
 
-def test_pg_receivewal_may_have_more_rows_than_a_standby() -> None:
-    judged = rows_set_aside(asked(a=[KEPT]), {"host": "repo-a", "folders": [FOLDER]}, [], "")
-    assert all(folder in judged["check"]["reason"] for folder in ("/d/1", "/r/1"))
+@pytest.mark.parametrize(
+    "less", [{"was_primary": False}, {"kept": None}, {"uncounted": "damaged"}, {"timeline": 10}, {"fork_lsn": "0/60"}]
+)
+def test_pg_receivewal_may_have_rows_that_a_member_has_not_saved(less: dict[str, t.Any]) -> None:
+    judged = rows_set_aside(asked(a=[WAITED | less]), {"host": "repo-a", "folders": [FOLDER]}, [], "")
+    assert "3 rows are set aside in /r/1" in judged["check"]["reason"]
 
 
 def test_the_old_directory_of_a_repaired_pg_receivewal_has_no_rows_of_its_own() -> None:
