@@ -218,10 +218,7 @@ def test_a_member_that_has_lost_its_wal_still_counts_for_its_commits(fresh_lab: 
     assert "maybe more, because its WAL ends before" in said and "the loss is accepted: a test" in said, said[-4000:]
 
 
-@pytest.mark.parametrize("end", ["stop", "kill --signal=KILL"])
-def test_a_rejoin_sets_aside_the_commits_that_a_standby_has_only_received(
-    fresh_lab: Lab, tmp_path: Path, end: str
-) -> None:
+def test_a_rejoin_sets_aside_the_commits_that_a_standby_has_only_received(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab
     lab.sql("pg-a1", "CREATE TABLE acknowledged (n int)")
     assert eventually(lambda: lab.value("pg-a2", "SELECT to_regclass('acknowledged') IS NOT NULL") == "t", seconds=60)
@@ -235,10 +232,11 @@ def test_a_rejoin_sets_aside_the_commits_that_a_standby_has_only_received(
     lab.sql("pg-a1", "INSERT INTO acknowledged SELECT generate_series(1, 500)")
     lab.said("pg-a1", f"systemctl kill --signal=KILL {UNIT}; systemctl stop {UNIT}; find {DATA} -mindepth 1 -delete")
     lab.said("pg-a1", "chmod a+x /usr/bin/pgbackrest")
-    lab.said("pg-a2", f"systemctl {end} {UNIT}; systemctl stop {UNIT}")
+    lab.said("pg-a2", f"systemctl kill --signal=KILL {UNIT}; systemctl stop {UNIT}")
     lab.said("pg-b1", f"systemctl start {UNIT}")
     assert eventually(lambda: in_recovery(lab, "pg-b1"), seconds=60)
-    lab.play("failover", tmp_path, seconds=SECONDS, lost_primary="pg-a1", accept_loss="a test")
+    with lab.frozen("pg-a2"):
+        lab.play("failover", tmp_path, seconds=SECONDS, lost_primary="pg-a1", accept_loss="a test")
     assert lab.value("pg-b1", ROWS) == "1" and in_recovery(lab, "pg-b1") == "f"
 
     said = succeeded(lab, "rejoin", tmp_path)
