@@ -343,6 +343,14 @@ def test_a_later_run_keeps_what_the_first_one_has_read_about_the_wait(
     assert module.act(host.given(keep_diverged=False), check_mode=False)["waited"] is waited
 
 
+def test_no_server_is_started_for_commits_that_only_changed_statistics(host: Host) -> None:
+    """That server writes commits of its own, which a second run would count as lost."""
+    host.segment("000000010000000000000005")
+    host.told = TOLD.replace("16384", "2619")
+    assert module.act(host.given(), check_mode=False)["kept_changes"] is False
+    assert "read" not in host.done
+
+
 def test_wal_that_begins_after_the_fork_proves_no_wait(host: Host) -> None:
     host.segment("000000010000000000000006")
     host.told = TOLD
