@@ -6,13 +6,12 @@
 from __future__ import annotations
 
 import record
-from rounds import TOP, Bench, RoundFailed, Samples
-from saved_lab import fingerprint
+from rounds import Bench, RoundFailed, Samples
 
 
 def steps(_bench: Bench) -> Samples:
     """:raises RoundFailed: the present files of the product have not been soaked with both engines."""
-    counted = record.of_product(record.rows(), fingerprint(TOP, {}))
+    counted = record.of_product(record.rows(), record.product())
     if not counted["steps"]:
         raise RoundFailed("no steps without a finding are recorded for both engines. Next: make soak ENGINE=patroni")
     return {

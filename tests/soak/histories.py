@@ -60,11 +60,6 @@ def parsed(text: str) -> list[Step]:
     return steps
 
 
-def counts(step: Step) -> bool:
-    """Whether it is a fault, an operation or a mistake."""
-    return step.verb not in ("client", "delay", "wait", *ENDS.values())
-
-
 def drawn(seed: int, number: int) -> list[Step]:
     """Round ``number``, from 1: clients, planned work, then trouble. Nobody repairs the cluster between episodes."""
     deck, place = divmod(number - 1, ROUNDS)
@@ -72,9 +67,9 @@ def drawn(seed: int, number: int) -> list[Step]:
     # Each pile has one episode for each round of the deck.
     shuffled = functools.partial(dice.sample, k=ROUNDS)
     piles = [
-        shuffled([[Step(0, "mistake", ("item",))], [Step(0, "mistake", ("reading",))], []]),
         shuffled(planned_work(dice)),
         restores(dice),
+        shuffled([[Step(0, "mistake", ("item",))], [Step(0, "mistake", ("reading",))], []]),
         shuffled([lost_disk(dice), [], []]),
         shuffled(trouble(dice)),
         shuffled(more_trouble(dice)),

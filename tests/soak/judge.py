@@ -89,6 +89,7 @@ def findings(transfers: t.Sequence[Transfer], runs: t.Sequence[Run], readings: t
         *of_transfers(transfers, runs, readings),
         *of_primaries([one for one in transfers if one.begun > readings[-2].time], runs),
         *of_service(transfers, runs),
+        *of_switchovers(transfers, runs),
         *of_members(readings[0], readings[-1]),
         *of_refusals(runs),
     ]
@@ -184,6 +185,15 @@ def of_service(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.Iter
         served = any(run.ended - LAST_SECONDS < one < run.ended + PAUSE_SECONDS for one in acks)
         if run.alone and run.passed and run.playbook in RECOVERIES and not served:
             yield Finding("wrong verdict", f"{run.playbook} passed, but no client committed")
+
+
+def of_switchovers(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.Iterator[Finding]:
+    def timeline_at(moment: float) -> int:
+        return max((one.timeline for one in transfers if one.acked and one.acked < moment), default=0)
+
+    for run in (one for one in runs if one.playbook == "switchover" and one.calm and one.passed):
+        if timeline_at(run.ended + LAST_SECONDS) == timeline_at(run.begun):
+            yield Finding("wrong verdict", "switchover passed, but no client committed on a new primary")
 
 
 def of_refusals(runs: t.Sequence[Run]) -> t.Iterator[Finding]:

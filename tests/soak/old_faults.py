@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import argparse
+import re
 import subprocess
 import typing as t
 from pathlib import Path
@@ -25,7 +26,7 @@ def main() -> None:
     given = parser.parse_args()
     for seed, name in enumerate(FAULTS if "all" in given.names else given.names, given.seed):
         for row in soaked(name, seed):
-            shown = any(one["kind"] in FAULTS[name]["findings"] for one in row["findings"])
+            shown = any(re.match(FAULTS[name]["finding"], "{kind}: {text}".format(**one)) for one in row["findings"])
             record.add({**row, "old_fault": name, "shown": shown})
 
 

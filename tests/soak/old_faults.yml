@@ -1,9 +1,9 @@
 ---
-# Faults that the collection once had. `findings`: the kinds of finding that show one. `edits` take its repair out again.
+# Faults that the collection once had. `finding`: a pattern for "kind: text" that shows one. `edits` take its repair out again.
 
 # After a failover and a blackout, the replaced primary boots first, and rejoin rewinds the real one.
 replaced_primary_boots_first:
-  findings: [lost, two primaries]
+  finding: "(lost|two primaries):"
   edits:
     - file: roles/postgresql/files/guard_start.py
       old: "control = None if restored else controldata_facts.read(member, run=run)"
@@ -23,7 +23,7 @@ replaced_primary_boots_first:
 
 # A logical consumer that confirms nothing blocks the shutdown of a switchover.
 switchover_lagging_consumer:
-  findings: [outage]
+  finding: "outage: .* during (switchover|failback)"
   edits:
     - file: roles/replication/files/gateway_word.py
       old: "self.signal_children(self._senders, signal.SIGTERM)"
@@ -34,7 +34,7 @@ switchover_lagging_consumer:
 
 # A switchover waits until a report on the candidate ends.
 switchover_reader_blocks_replay:
-  findings: [outage]
+  finding: "outage: .* during (switchover|failback)"
   edits:
     - file: plugins/module_utils/cluster/topology_rules.py
       old: "waiting, cause = unreplayed_bytes(standby) or 0, standby.get(\"replay_waits_for\")"
@@ -51,7 +51,7 @@ switchover_reader_blocks_replay:
 
 # The promotion of a switchover waits for an object store that hangs.
 switchover_hanging_store:
-  findings: [outage]
+  finding: "outage: .* during (switchover|failback)"
   edits:
     - file: playbooks/tasks/switchover_planned.yml
       old: "serving_repositories: true"
@@ -74,7 +74,7 @@ switchover_hanging_store:
 
 # A restore to a time of an abandoned history returns the data of the earlier restore.
 second_restore_to_later_time:
-  findings: [lost, returned]
+  finding: "(lost|returned):"
   edits:
     - file: plugins/module_utils/repository/history_rules.py
       old: "then = timeline_at(target.time, timeline, held.chain, wal)"
@@ -82,7 +82,7 @@ second_restore_to_later_time:
 
 # restore_table brings back no row of a hypertable, and passes.
 restore_table_hypertable_empty:
-  findings: [wrong verdict]
+  finding: "wrong verdict: public.reading_restored"
   edits:
     - file: plugins/module_utils/tables/creation_sql.py
       old: "[*with_rows(table), *table[\"chunks\"]]"
@@ -93,7 +93,7 @@ restore_table_hypertable_empty:
 
 # restore_table computes a generated column in UTC, not in the time zone of its database.
 restore_table_computes_in_utc:
-  findings: [wrong verdict]
+  finding: "wrong verdict: sales.\\w+_restored"
   edits:
     - file: plugins/module_utils/cluster/login_facts.py
       old: "('timezone', 'timezone_abbreviations',"
@@ -104,7 +104,7 @@ restore_table_computes_in_utc:
 
 # After a rotation of the key, verify looks for a backup of the old key.
 verify_fails_after_key_rotation:
-  findings: [advice]
+  finding: "advice: verify fails"
   edits:
     - file: plugins/module_utils/backup/verification_rules.py
       old: " and one.get(\"key_id\") == key]"
@@ -115,7 +115,7 @@ verify_fails_after_key_rotation:
 
 # An error says that nothing was changed, whatever the run did before.
 nothing_was_changed_is_untrue:
-  findings: [refusal, lost]
+  finding: "(refusal|lost):"
   edits:
     - file: plugins/module_utils/core/errors.py
       old: "        return \" \".join(parts)\n"

@@ -28,7 +28,8 @@ ANSWER = re.compile(r"resilience_runbook_answers=(?:\S*[./])?(\w+)\S*=(\w+)")
 TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
 ACCEPT = "resilience_accept_loss"
 #: The size of a loss, as the plan of a failover states it.
-LOSS = re.compile(r"newest transaction, (\d+) s ago")
+LOSS = re.compile(r"newest transaction, (\d+) s ago(?:\. Given: (\S+) would be promoted)?")
+NEWEST = "SELECT extract(epoch FROM pg_last_xact_replay_timestamp())"
 #: `rejoin` asks the owner of the data, and prints no command. The judge excuses none of these commits: it was right
 #: to give them up only if a restore had done so before.
 OWN_HISTORY = re.compile(r"with \d+ committed transactions.* ask the owner of the data")
@@ -46,11 +47,12 @@ ROUNDS = 12
 
 
 class Result(t.NamedTuple):
-    """``advised``: the printed next command, if there is one."""
+    """``advised``: the printed next command, if there is one. ``acted``: a run did more than to look, or to refuse."""
 
     passed: bool
     error: str
     advised: str
+    acted: bool
 
 
 class OnCall:
@@ -87,22 +89,23 @@ class OnCall:
         log = self._folder / f"{time.strftime('%H%M%S', time.gmtime())}-{playbook}.log"
         self._note(f"{playbook} begins: [output]({log.name})")
         begun = time.time()
-        if playbook in ("status", "detect"):
-            code, output = self._output(command, log)
-        else:
-            code, output = self._watched(playbook, command, log)
+        looks = playbook in ("status", "detect")
+        code, output = self._output(command, log) if looks else self._watched(playbook, command, log)
         failed = failures(output)[-1:] if code else []
         error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
         self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
         advised = self._chosen(PRINTED.findall(output)) or "".join(one.get("next_command") or "" for one in failed)
         if ACCEPT in advised and ACCEPT not in command:
-            if not (age := LOSS.search(output)):
+            if loss := LOSS.search(error) or LOSS.search(output):
+                # The age was measured at some time during the run. The candidate knows the moment.
+                newest = loss[2] and self._machines.sql(loss[2], NEWEST, seconds=10)
+                self._kept_until = max(begun - int(loss[1]), float(newest or 0)) - 1
+            else:
                 self._note("the operator does not accept a loss of unknown size")
-                return Result(code == 0, error, "")
-            self._kept_until = begun - int(age[1]) - 1
+                advised = ""
         elif code and not advised and self.faults_ended and OWN_HISTORY.search(output):
             advised, self._kept_until = self.command("rejoin", accept_loss="the owner agrees"), None
-        return Result(code == 0, error, advised)
+        return Result(code == 0, error, advised, acted=not looks and not is_refusal(code, output))
 
     def cancel(self) -> None:
         """Kill the running playbooks, as AWX does."""
@@ -121,7 +124,8 @@ class OnCall:
         result = self.run(command)
         while result.advised and result.advised not in seen and len(seen) < CHAIN and not self._left:
             seen.add(result.advised)
-            result = self.run(result.advised)
+            further = self.run(result.advised)
+            result = further._replace(acted=result.acted or further.acted)
         return result
 
     def recover(self) -> list[Finding]:
@@ -152,7 +156,7 @@ class OnCall:
         self._begun += 1
         before, begun = self._state(), time.time()
         code, output = self._output(command, log)
-        ended, refused = time.time(), code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"
+        ended, refused = time.time(), is_refusal(code, output)
         changed = differences(before, self._state()) if refused and begun > self._machines.undoing_until else ()
         if code and not refused and playbook.startswith(ON_TRIAL):
             self._machines.undoing_until = ended + TRIAL_SECONDS
@@ -193,6 +197,10 @@ class OnCall:
         code = process.wait()
         self._running.discard(process.pid)
         return code, log.read_text(encoding="utf-8")
+
+
+def is_refusal(code: int, output: str) -> bool:
+    return code != 0 and "Nothing was changed." in f"{failures(output)[-1:]}{output[-2000:]}"
 
 
 def differences(before: t.Mapping[str, set[str]], after: t.Mapping[str, set[str]]) -> tuple[str, ...]:

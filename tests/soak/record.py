@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The record of all rounds, and the figures that follow from it.
 
-A row has: engine, seed, round, product (a hash of its files), steps, counted (those that had an effect), minutes
-(since its run began), findings. A round without a repair also has old_fault, and whether that fault was shown.
+A row has: engine, seed, round, product (see :func:`product`), steps, counted (those that had an effect), passed
+(runs, by playbook), minutes (since its run began), findings. A round without a repair also has old_fault, and whether
+that fault was shown.
 """
 
 from __future__ import annotations
@@ -15,11 +16,20 @@ import typing as t
 from pathlib import Path
 
 from lab_hosts import TOP
+from saved_lab import fingerprint
 
 FILE = Path(__file__).with_name("record.jsonl")
 ENGINES = ("manual", "patroni")
 OLD_FAULT_MINUTES = 30
+BROKEN_LAB = "broken lab"
+#: What plays and judges a round.
+SOAK = ("changes", "clients", "histories", "judge", "machines", "on_call", "soaking", "teller")
 Row = dict[str, t.Any]
+
+
+def product() -> str:
+    """A hash of the collection and of the soak. Each finding needs a repair in one of them."""
+    return fingerprint(TOP, {name: FILE.with_name(f"{name}.py").read_text(encoding="utf-8") for name in SOAK})
 
 
 def rows(file: Path = FILE) -> list[Row]:
@@ -33,28 +43,31 @@ def add(row: Row) -> None:
 
 
 def of_product(recorded: t.Sequence[Row], product: str) -> dict[str, int]:
-    """The steps since this product's last finding, and what all its rounds have found.
+    """This product's steps in a row, and what its rounds have found.
 
-    Steps count only as long as each engine has a third of them.
+    Steps count only as long as each engine has a third of them. After a broken lab, they begin again. After any other
+    finding, this product has none.
     """
     own = [row for row in recorded if row["product"] == product]
     clean = list(itertools.takewhile(lambda row: not row["findings"], reversed(own)))
     steps = [sum(row["counted"] for row in clean if row["engine"] == engine) for engine in ENGINES]
     found = [one for row in own for one in row["findings"]]
     return {
-        "steps": min(sum(steps), 3 * min(steps)),
+        "steps": min(sum(steps), 3 * min(steps)) if all(one["kind"] == BROKEN_LAB for one in found) else 0,
         "wrong_verdicts": sum(one["kind"] == "wrong verdict" for one in found),
         "rows_lost": sum(one["transfers"] for one in found if one["kind"] == "lost"),
     }
 
 
 def old_faults_found(recorded: t.Sequence[Row]) -> dict[str, bool]:
-    """By old fault: whether its last try has shown it in time, with steps that have no finding with the repair."""
-    clean = {(row["engine"], row["steps"]) for row in recorded if "old_fault" not in row and not row["findings"]}
+    """By old fault: whether its last try has shown it in time, with steps that had no finding when they last ran
+    with the repair.
+    """
+    clean = {(row["engine"], row["steps"]): not row["findings"] for row in recorded if "old_fault" not in row}
     return {
         row["old_fault"]: row["shown"]
         and row["minutes"] <= OLD_FAULT_MINUTES
-        and (row["engine"], row["steps"]) in clean
+        and clean.get((row["engine"], row["steps"]), False)
         for row in recorded
         if "old_fault" in row
     }

@@ -11,9 +11,9 @@ from __future__ import annotations
 import argparse
 import contextlib
 import math
-import subprocess
 import sys
 import time
+import traceback
 import typing as t
 from datetime import UTC, datetime
 from pathlib import Path
@@ -26,7 +26,7 @@ from in_use import LabInUse
 from judge import Finding
 from lab_hosts import TOP, Lab, eventually
 from machines import Machines
-from saved_lab import HEALTHY_SECONDS, SavedLab, fingerprint, serves
+from saved_lab import HEALTHY_SECONDS, SavedLab, serves
 from soaking import Round, Soak
 
 
@@ -53,8 +53,9 @@ def main() -> int:
 
 def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_findings: float) -> int:
     """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab."""
+    product = record.product()
     saved.ensure()
-    product, begin, failed = fingerprint(TOP, {}), time.monotonic(), 0
+    begin, failed = time.monotonic(), 0
     number = sum((row["engine"], row["seed"]) == (engine, seed) for row in record.rows() if "old_fault" not in row)
     end = begin + hours * 3600
     while time.monotonic() < end and failed < most_findings:
@@ -63,11 +64,13 @@ def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_find
             while not found and time.monotonic() < end:
                 number += 1
                 steps = histories.drawn(seed, number)
-                found, counted = played(soak, steps, f"{engine}-{seed}-{number}")
+                found, done = played(soak, steps, f"{engine}-{seed}-{number}")
+                if record.product() != product:
+                    raise SystemExit("The collection or the soak was edited during this round. Next: soak a clone.")
                 record.add({
                     "engine": engine, "seed": seed, "round": number, "product": product,
                     "steps": histories.written(steps), "minutes": round((time.monotonic() - begin) / 60, 1),
-                    "counted": counted, "findings": [one._asdict() for one in found],
+                    "counted": done.counted, "passed": done.passed, "findings": [one._asdict() for one in found],
                 })  # fmt: skip
             failed += bool(found)
     print(f"{failed} rounds had a finding. Seed {seed} continues with round {number + 1}.")
@@ -100,18 +103,17 @@ def with_tellers(lab: Lab) -> t.Iterator[Soak]:
         yield Soak(machines, tellers)
 
 
-def played(soak: Soak, steps: list[Step], name: str) -> tuple[list[Finding], int]:
-    """Returns the findings, and the number of steps that count."""
+def played(soak: Soak, steps: list[Step], name: str) -> tuple[list[Finding], Round]:
     folder = Path("build", "soak", f"{datetime.now(UTC):%Y%m%dT%H%M%SZ}-{name}")
     print(f"{name}: {histories.written(steps)}", flush=True)
     one_round = Round(soak, TOP / folder)
     try:
         found = one_round.play(steps)
-    except subprocess.SubprocessError as error:
-        # Otherwise, the record would go on as if this round had never begun.
-        found = [Finding("broken lab", str(error))]
+    except Exception as error:  # noqa: BLE001 - otherwise, the record would go on as if this round had never begun
+        traceback.print_exc()
+        found = [Finding(record.BROKEN_LAB, repr(error))]
     print(f"{name}: {'; '.join(one.kind for one in found) or 'no finding'}: {folder}/timeline.md", flush=True)
-    return found, one_round.counted
+    return found, one_round
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import collections
 import contextlib
 import functools
 import time
@@ -21,7 +22,7 @@ from histories import Step
 from judge import Finding, Reading
 from lab_hosts import eventually
 from machines import Machines
-from on_call import OnCall, name_of
+from on_call import OnCall, Result, name_of
 
 MONEY = """
 SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)) FROM account LEFT JOIN (
@@ -35,7 +36,7 @@ for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=sam
 """
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: How the operations begin that every healthy cluster allows.
-ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
+ALWAYS_POSSIBLE = ("backup", "configure", "restore_table", "rotate_", "site", "switchover", "verify")
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
 #: After a fault, a run may wait for a host. The history then goes on beside it.
@@ -129,14 +130,20 @@ class Round:
         self._on_call = OnCall(soak.machines, folder, self.note)
         self._on_call.targets = {target(one): one.time for one in soak.readings}
         self._hosts = hosts_by_role(soak.machines, soak.primary())
-        self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[t.Any]]()
+        self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[Result]]()
         self._until_judged = contextlib.ExitStack()
         self._copied: list[str] = []
         self._found: list[Finding] = []
         self._postponed: list[str] = []
         self._patience: float | None = None
-        #: The faults that hit a running host, the operations and the mistakes.
+        self._lasting: set[tuple[str, ...]] = set()
+        #: The faults, operations and mistakes that had an effect.
         self.counted = 0
+
+    @property
+    def passed(self) -> dict[str, int]:
+        """By playbook or runbook: the number of its runs that passed."""
+        return collections.Counter(sorted(run.playbook for run in self._on_call.runs if run.passed))
 
     def note(self, text: str) -> None:
         line = f"| {time.monotonic() - self._begun:.0f} | {' '.join(text.replace('|', '/').split())} |"
@@ -159,26 +166,16 @@ class Round:
             for step in steps:
                 time.sleep(step.after)
                 self.note(f"**{step}**")
-                self.counted += self._has_effect(step)
                 self._do(step)
             self._wait()
             self._end_faults()
-            for run in self._begun_runs:
-                run.result()
-            found = self._judged()
+            self.counted += sum(run.result().acted for run in self._begun_runs)
+            found = list(dict.fromkeys(self._judged()))
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
         if found:
             self._machines.keep_logs(self._page.parent)
         return found
-
-    def _has_effect(self, step: Step) -> bool:
-        if step.verb == "cancel":
-            return not all(run.done() for run in self._begun_runs)
-        if step.verb in (*histories.ENDS, "crash"):
-            hosts = (host for role in step.targets for host in self._hosts[role])
-            return any(self._machines.said(host, "true", seconds=10, user="root") is not None for host in hosts)
-        return histories.counts(step)
 
     def _do(self, step: Step) -> None:
         match step.verb:
@@ -193,11 +190,12 @@ class Round:
                 clients.start_nuisance(self._machines, host, *step.targets)
             case "mistake":
                 table, primary = TABLES[step.targets[0]], self._machines.primary() or self._hosts["primary"][0]
-                self._machines.sql(primary, table.mistake, table.database, seconds=10)
-            case "advice":
-                self._start(self._on_call.follow, self._on_call.command("detect"))
-            case "failover":
+                self.counted += self._machines.sql(primary, table.mistake, table.database, seconds=10) is not None
+            case "advice" | "failover":
                 self._start(self._on_call.follow, self._command(step))
+            case "restore":
+                self._judge_what_a_restore_hides()
+                self._start(self._restore, self._command(step))
             case "restore_table":
                 self._start(functools.partial(self._compare, TABLES[step.targets[0]]), self._command(step))
             case verb if verb in histories.OPERATIONS:
@@ -210,15 +208,31 @@ class Round:
             self._on_call.disturb()
             self._patience = PATIENCE_SECONDS
         if step.verb == "cancel":
+            self.counted += not all(run.done() for run in self._begun_runs)
             self._on_call.cancel()
             return
         hosts = (
             self._copied if step.verb == "old_disk" else [host for role in step.targets for host in self._hosts[role]]
         )
         self.note(f"{step.verb} {', '.join(hosts)}")
+        self.counted += self._hits(step.verb, hosts)
         getattr(self._machines, step.verb)(*hosts)
 
+    def _hits(self, verb: str, hosts: list[str]) -> bool:
+        """Whether this is a fault, is not in effect already, and finds a host that runs."""
+        if verb in histories.ENDS.values():
+            self._lasting -= {(fault, *hosts) for fault, end in histories.ENDS.items() if end == verb}
+            return False
+        if (verb, *hosts) in self._lasting:
+            return False
+        if verb in histories.ENDS:
+            self._lasting.add((verb, *hosts))
+        alive = "pgrep --exact postgres" if verb == "crash" else "true"
+        return any(self._machines.said(host, alive, seconds=10, user="root") is not None for host in hosts)
+
     def _command(self, step: Step) -> str:
+        if step.verb == "advice":
+            return self._on_call.command("detect")
         if step.verb == "restore":
             reading = self._soak.readings[max(0, len(self._soak.readings) - 1 - int(step.targets[0]))]
             return self._on_call.command("restore", restore_type="time", restore_target=target(reading))
@@ -226,15 +240,26 @@ class Round:
             return self._restore_table(TABLES[step.targets[0]])
         return f"{self._on_call.command(step.verb)} {self._soak.changes.prepare(step.verb, *step.targets)}"
 
-    def _start(self, work: t.Callable[[str], object], command: str) -> None:
+    def _start(self, work: t.Callable[[str], Result], command: str) -> None:
         self._begun_runs.append(self._background.submit(work, command))
 
-    def _operate(self, command: str) -> None:
+    def _operate(self, command: str) -> Result:
         calm, name = self._on_call.calm, name_of(command)
-        if self._on_call.run(command).passed:
+        if (result := self._on_call.run(command)).passed:
             self._finish(name)
         elif calm and name.startswith(ALWAYS_POSSIBLE):
             self._postponed.append(command)
+        return result
+
+    def _restore(self, command: str) -> Result:
+        if not (result := self._on_call.run(command)).passed and self._on_call.runs[-1].calm:
+            self._found.append(Finding("advice", f"restore fails on a healthy cluster: {result.error}"))
+        return result
+
+    def _judge_what_a_restore_hides(self) -> None:
+        """Earlier steps may have lost transfers. After the restore, those must be gone anyway."""
+        if all(run.done() for run in self._begun_runs):
+            self._found += self._judged_by_the_primary(HEALTHY_SECONDS if self._on_call.calm else 3)
 
     def _finish(self, operation: str) -> None:
         self._soak.changes.finish(operation)
@@ -244,13 +269,14 @@ class Round:
                 self._found.append(Finding("advice", f"verify fails after {operation} has passed"))
             self._postponed.append(verify)
 
-    def _compare(self, table: Table, command: str) -> None:
+    def _compare(self, table: Table, command: str) -> Result:
         """A later step may take the restored table away, so it is compared at once."""
-        if self._on_call.run(command).passed and (primary := self._machines.primary()):
+        if (result := self._operate(command)).passed and (primary := self._machines.primary()):
             ask = functools.partial(self._machines.sql, primary, database=table.database)
             missing = self._on_call.runs[-1].alone and ask(f"SELECT to_regclass('{table.restored}')") == ""
             if missing or ask(ROWS.format(table.restored)) not in (None, self._soak.rows[table]):
                 self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
+        return result
 
     def _wait(self) -> None:
         wait(self._begun_runs, timeout=self._patience)
@@ -274,14 +300,14 @@ class Round:
                 return self._found + self._judge(self._soak.readings)
         except Unhealthy as error:
             unhealthy = [Finding("wrong verdict", f"status passed, but {error}")]
-        return self._found + unhealthy + self._judged_by_the_primary()
+        return self._found + unhealthy + self._judged_by_the_primary(HEALTHY_SECONDS)
 
-    def _judged_by_the_primary(self) -> list[Finding]:
-        """Count the rows of an unhealthy cluster, if its primary commits. Otherwise, it may be a replaced primary."""
+    def _judged_by_the_primary(self, seconds: float) -> list[Finding]:
+        """Count the rows on the primary, if it commits within this time. Otherwise, it may be a replaced primary."""
         now = time.time()
         try:
             primary = self._soak.primary()
-            if not eventually(lambda: self._soak.tellers.served(primary, since=now), seconds=HEALTHY_SECONDS):
+            if not eventually(lambda: self._soak.tellers.served(primary, since=now), seconds=seconds):
                 return []
             reading = Reading(now, self._soak.transfers(primary), {primary: self._soak.money(primary)}, content={})
         except Unhealthy:

@@ -71,6 +71,13 @@ def test_a_run_that_inherits_a_consent_may_not_lose_rows_of_the_new_primary() ->
     assert found[0].text == "1 acknowledged transfers are missing, such as last"
 
 
+@pytest.mark.parametrize(("ended", "found"), [(60, []), (45, ["wrong verdict"])])
+def test_a_switchover_that_passes_has_a_new_primary(ended: int, found: list[str]) -> None:
+    switchover = Run("switchover", 30, ended, passed=True, calm=True)
+    served = [Transfer("observer-1", 39, 41, 1, "a")]
+    assert kinds(reading(100, "old early late observer-1 new last"), switchover, *served) == found
+
+
 def test_an_abandoned_transfer_does_not_return() -> None:
     now = reading(100, "old abandoned early late new last")
     assert "returned" in kinds(now, FAILOVER, Transfer("abandoned", 3, 4, 1, "a"))

@@ -20,9 +20,11 @@ def row(**changes: t.Any) -> Row:
     return {"engine": "manual", "product": "new", "steps": steps, "counted": 2, "minutes": 5, "findings": [], **changes}
 
 
-def test_steps_count_since_the_last_finding_and_only_with_both_engines() -> None:
-    rows = [row(product="old", findings=LOST), row(), row(findings=LOST), row(), row(engine="patroni")]
-    assert of_product(rows, "new") == {"steps": 4, "wrong_verdicts": 1, "rows_lost": 7}
+def test_steps_count_in_a_row_after_the_last_repair_and_only_with_both_engines() -> None:
+    broken = row(findings=[{"kind": "broken lab"}])
+    rows = [row(product="old", findings=LOST), row(), broken, row(), row(engine="patroni")]
+    assert of_product(rows, "new") == {"steps": 4, "wrong_verdicts": 0, "rows_lost": 0}
+    assert of_product([row(findings=LOST), *rows], "new") == {"steps": 0, "wrong_verdicts": 1, "rows_lost": 7}
     assert of_product(rows[:-1], "new")["steps"] == 0
     assert of_product([row(counted=300), row(engine="patroni")], "new")["steps"] == 6
 
@@ -40,6 +42,7 @@ def test_steps_count_since_the_last_finding_and_only_with_both_engines() -> None
 def test_an_old_fault_counts_if_only_its_repair_makes_the_difference(tried: Row, repaired: Row, found: bool) -> None:
     without_repair = row(old_fault="one", findings=LOST, shown=True) | tried
     assert old_faults_found([without_repair, row(**repaired)]) == {"one": found}
+    assert old_faults_found([without_repair, row(**repaired), row(findings=LOST)]) == {"one": False}
 
 
 @pytest.mark.parametrize("name", old_faults.FAULTS)
