@@ -70,3 +70,4 @@
           {{ 'repair the connection to the observer. If it is lost for good, replace it: give a new host its name and address, and run the '
              ~ 'playbook site' if ready.status.engine is none else omit }}
         next_playbook: "{{ ready.status.next_playbook | default(omit, true) }}"
+        next_variables: "{{ ready.status.next_variables | default(omit, true) }}"

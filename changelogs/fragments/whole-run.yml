@@ -14,3 +14,11 @@ security_fixes:
     variables of all roles.
   - awx - only job templates for emergencies ask for ``resilience_break_glass``.
   - responder - one address can no longer delay answers with silent connections. Its evidence also hides pgBackRest's keys and curl's logins.
+  - >-
+    backup, rotate_repository_key, site - a backup comes from the primary if its standby does not replay in time, for example behind a
+    report.
+  - >-
+    status - an unfinished key rotation fails the verdict. The next command ends it, copies a missing timeline history, or takes the full
+    backup that a repository lacks.
+  - >-
+    failover, rejoin - the printed command that starts PostgreSQL no longer waits for ever for a start that hangs.

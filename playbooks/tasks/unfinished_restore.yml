@@ -45,7 +45,8 @@
     that: restored | length == 0 or cluster.primary is not none or cluster.engine != 'patroni'
     message: A restore has replaced the data of {{ restored | join(', ') }}, and has ended before it started Patroni there
     next_step: start PostgreSQL there, then run the playbook status
-    next_shell: systemctl start {{ server }}
+    # The unit has no timeout of its own. The start goes on after this one.
+    next_shell: timeout 60 systemctl start {{ server }} || test $? = 124
     next_host: "{{ restored | join(',') }}"
     next_playbook: status
   vars:

@@ -61,7 +61,9 @@ class ActionModule(ActionBase):
         status = {"cluster": given["name"], **status, "monitored": given["monitored"]}
         status["evidence_problems"] = evidence.problems
         if status["next_playbook"]:
-            status["next_command"] = advice.playbook_command(status["next_playbook"], {}, task_vars or {})
+            status["next_command"] = advice.playbook_command(
+                status["next_playbook"], status["next_variables"], task_vars or {}
+            )
         told = {"screen": screen(status), "summary": summary(status)}
         if given["show"]:
             show(told["screen"])

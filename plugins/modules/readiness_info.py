@@ -108,7 +108,7 @@ status:
       C(checks), C(warnings), C(objectives), C(monitored) and these fields.
     - C(recoverable) is the verdict without C(clients_can_write).
     - C(clients_can_write) has C(word) (yes, no, some, unsafe or unknown), C(reason) and C(details).
-    - C(next_playbook) and C(next_command) say what to run next.
+    - C(next_playbook), C(next_variables) and C(next_command) say what to run next.
     - C(unproven) has the names of checks that do not decide the verdict.
     - C(disasters) have C(scenario), C(verdict), C(reason), C(expected_seconds), C(longest_seconds), C(expected_lost),
       C(drills) and C(measured_utc).

@@ -89,6 +89,10 @@ unread:
   returned: success
   type: list
   elements: str
+has_two_keys:
+  description: Whether this member archives to the repositories of two encryption keys, as during a key rotation.
+  returned: success
+  type: bool
 left_out_repositories:
   description: The numbers of the repositories that this member has stopped archiving to, since a recovery.
   returned: success
@@ -122,8 +126,7 @@ def main() -> None:
     )
     try:
         member, config = armed.member(module.params["descriptor"]), Path(module.params["config"])
-        facts = serving_facts.read(member, run=run)
-        facts["left_out_repositories"] = serving_facts.left_out_repositories(config)
+        facts = serving_facts.read(member, run=run) | serving_facts.archiving(config)
         if module.params["repositories"]:
             facts["silent_repositories"] = serving_facts.silent_repositories(member, config, run=run)
     except ResilienceError as error:

@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
+import renewal
 from lab_hosts import Lab, eventually
 from machines import Machines
 from on_call import OnCall
@@ -309,3 +310,27 @@ def test_a_recovery_does_not_wait_for_a_report_on_a_standby(fresh_lab: Lab, tmp_
     assert eventually(lambda: "a reader blocks" in lab.play("status", tmp_path, confirm=None).said, seconds=SECONDS)
     rejoined = lab.play("rejoin", tmp_path, seconds=SECONDS)
     assert rejoined.rc == 0, rejoined.said
+
+
+@pytest.mark.parametrize("moment", ["^repo21-path", "Serves generation 2"], ids=["begun", "switched"])
+def test_the_advice_ends_a_killed_key_rotation(fresh_lab: Lab, tmp_path: Path, moment: str) -> None:
+    lab, on_call = fresh_lab, OnCall(Machines(fresh_lab), tmp_path, print)
+    # The new repositories will lack the history of this promotion.
+    assert on_call.run(on_call.command("switchover")).passed
+    renewal.next_key(lab)
+    with ThreadPoolExecutor() as pool:
+        pool.submit(on_call.run, on_call.command("rotate_repository_key"))
+        reached = f'grep -q "{moment}" /etc/pgbackrest.conf'
+        lab.said("repo-a", f"timeout {SECONDS} sh -c 'until {reached}; do sleep 0.1; done'")
+        on_call.cancel()
+    follow_the_advice(lab, tmp_path)
+    assert renewal.serving(lab) == 2
+
+
+def test_the_advice_does_not_wait_for_a_start_that_hangs(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, folder = fresh_lab, f"/run/systemd/system/{UNIT}.service.d"
+    once = "[Service]\\nExecStartPre=+sh -c 'mkdir /run/hung && sleep infinity; true'"
+    lab.said("pg-a2", f'mkdir -p {folder} && printf "{once}" >{folder}/hang.conf && systemctl daemon-reload')
+    lab.said("pg-a2", f"systemctl restart --no-block {UNIT}")
+    Machines(lab).crash("pg-a1")
+    follow_the_advice(lab, tmp_path)

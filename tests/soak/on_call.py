@@ -37,8 +37,8 @@ OWN_HISTORY = re.compile(r"with \d+ committed transactions.* ask the owner of th
 REPAIRS = ("mend", "mended", "called", "new_host", "hosts", "hosts_elsewhere")
 #: How the playbooks begin whose changes a host undoes unless they are confirmed in time.
 ON_TRIAL, TRIAL_SECONDS = ("configure", "rotate_", "site"), 300
-#: Timeout in seconds for one run.
-RUN_SECONDS = 900
+#: Timeout in seconds for one run, and the exit code after it. No fault lasts that long.
+RUN_SECONDS, TIMED_OUT = 900, 124
 #: The longest chain of commands after one `status`.
 CHAIN = 8
 #: Advice leads in a circle if it ends in the same error this often, and for this many seconds.
@@ -65,6 +65,7 @@ class OnCall:
         self.faults_ended = self._left = False
         self._machines, self._folder, self._note = machines, folder, note
         self._running: set[int] = set()
+        self._hangs: list[Finding] = []
         self._disturbances = self._begun = 0
         #: The time after which the last stated loss begins.
         self._kept_until: float | None = None
@@ -91,6 +92,8 @@ class OnCall:
         begun = time.time()
         looks = playbook in ("status", "detect")
         code, output = self._output(command, log) if looks else self._watched(playbook, command, log)
+        if code == TIMED_OUT:
+            self._hangs.append(Finding("advice", f"{log.name} shows a command that did not end in {RUN_SECONDS} s"))
         failed = failures(output)[-1:] if code else []
         error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
         self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
@@ -134,7 +137,7 @@ class OnCall:
         for _once in range(ROUNDS):
             status = self.run(self.command("status"))
             if status.passed:
-                return []
+                return self._hangs
             last = self.follow(status.advised or self.command("detect"))
             error = last.error or status.error
             times = ends[re.sub(r"\d+", "", error)]
@@ -145,7 +148,7 @@ class OnCall:
             # Some states end by themselves, and no command shows when.
             time.sleep(20 * (len(times) - 1))
         if self.run(self.command("status")).passed:
-            return []
+            return self._hangs
         return [Finding("advice", f"the advice does not lead to a healthy cluster: {error}")]
 
     def _watched(self, playbook: str, command: str, log: Path) -> tuple[int, str]:

@@ -8,12 +8,14 @@ Module pgbackrest_backup and the program of role backup share this code.
 
 from __future__ import annotations
 
+import functools
 import time
 import typing as t
 from dataclasses import dataclass, replace
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandError,
     CommandFailed,
     RefusedError,
     UnknownError,
@@ -23,6 +25,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
 TYPES = ("full", "diff", "incr")
 #: Reads all pages from the primary, even if pgBackRest's configuration names a standby.
 FROM_PRIMARY = "--no-backup-standby"
+FROM_STANDBY = "--backup-standby"
 #: pgBackRest's error until a promoted primary has completed its first checkpoint.
 BEFORE_CHECKPOINT = "does not match pg_control timeline"
 #: pgBackRest names a backup by the local time, and refuses a name that is not later than the last one. Backups that a
@@ -54,7 +57,7 @@ def take(
     level: str = "off",
     sleep: t.Callable[[float], None] = time.sleep,
 ) -> Taken:
-    """Take one backup.
+    """Take one backup. If that fails on a standby, for example behind a report, take it from the primary.
 
     :param kind: one of TYPES. Without an earlier full backup, pgBackRest always takes a full one.
     :param deadline: until when to wait for another backup, or for the first checkpoint of a new primary.
@@ -62,6 +65,26 @@ def take(
     :raises RefusedError: another backup still runs at the deadline.
     :raises UnknownError: pgBackRest reports success, but the repository has no new backup.
     """
+    once = functools.partial(_take_once, client, repo, kind, deadline, timeout, level, sleep)
+    try:
+        return once(options)
+    except CommandError as error:
+        if FROM_PRIMARY in options or not pgbackrest.primary_may_help(error.stderr_tail):
+            raise
+        taken = once([*(one for one in options if one != FROM_STANDBY), FROM_PRIMARY])
+        return replace(taken, warnings=(f"the backup does not come from a standby: {error.message}", *taken.warnings))
+
+
+def _take_once(
+    client: pgbackrest.Client,
+    repo: int,
+    kind: str,
+    deadline: Deadline,
+    timeout: float,
+    level: str,
+    sleep: t.Callable[[float], None],
+    options: t.Sequence[str],
+) -> Taken:
     begin = time.monotonic()
     taking = local = replace(client, env={**client.env, **LOCAL_TIME})
     while True:

@@ -18,11 +18,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topolo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import (
-    NO_HOST,
-    NO_PRIMARY,
     Backup,
     Database,
-    meaning,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import (
     SEGMENT_SIZE,
@@ -325,9 +322,3 @@ def standby(members: t.Sequence[Member], *, behind: int = 4 * SEGMENT_SIZE) -> t
     if lag > behind:
         return None, f"{first.name} is {lag} bytes behind"
     return first.name, ""
-
-
-def another_source_may_help(complaint: str) -> bool:
-    """Whether a failed backup from a standby may succeed from the primary: the repository is not the problem."""
-    found = meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
-    return found is None or found[0] in (NO_HOST, NO_PRIMARY)

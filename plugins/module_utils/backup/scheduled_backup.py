@@ -22,7 +22,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topolo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command, owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
-    CommandError,
     RefusedError,
     ResilienceError,
 )
@@ -177,7 +176,11 @@ class Host:
         """Take one backup and judge it."""
         begin = time.monotonic()
         try:
-            taken, notes = self.backed_up(repo, kind, deadline)
+            options, notes = self.source()
+            timeout = self.settings["timeout_seconds"]
+            taken = backup.take(
+                self.client, repo, kind, deadline=deadline, timeout=timeout, options=options, level="detail"
+            )
             stanza = backup.seen(self.client, repo)
         except RefusedError:
             self.catalogue.end(repo)
@@ -204,35 +207,19 @@ class Host:
         scarce = seen.f_bavail < SCARCE * seen.f_blocks
         return [f"Only {seen.f_bavail * seen.f_frsize} bytes are left in repository 1."] if scarce else []
 
-    def backed_up(self, repo: int, kind: str, deadline: Deadline) -> tuple[backup.Taken, list[str]]:
-        """Take a backup from a standby, or from the primary if that fails. Also returns why the standby failed."""
-        ways, notes = self.ways()
-        for number, options in enumerate(ways, start=1):
-            try:
-                taken = backup.take(
-                    self.client, repo, kind, deadline=deadline, timeout=self.settings["timeout_seconds"],
-                    options=options, level="detail",
-                )  # fmt: skip
-                return taken, notes
-            except CommandError as error:
-                if number == len(ways) or not judge.another_source_may_help(error.stderr_tail):
-                    raise
-                notes.append(f"the backup does not come from a standby: {error.message}")
-        raise AssertionError("there is always one way")
-
-    def ways(self) -> tuple[list[list[str]], list[str]]:
-        """Return pgBackRest's options for each source, in the order to try, and why a standby is left out."""
+    def source(self) -> tuple[list[str], list[str]]:
+        """Return pgBackRest's options that choose the member to read, and why a standby is left out."""
         primary = [backup.FROM_PRIMARY]
         if not self.settings["from_standby"] or len(self.descriptor["members"]) < 2:
-            return [primary], []
+            return primary, []
         prefers = self.client.version() >= PREFERS_STANDBY
         if self.settings["monitor_user"]:
             name, why = judge.standby(self.read_members())
             if name is None:
-                return [primary], [f"the backup does not come from a standby: {why}"]
+                return primary, [f"the backup does not come from a standby: {why}"]
         elif not prefers:
-            return [primary], ["the backup does not come from a standby: no standby could be checked"]
-        return [[] if prefers else ["--backup-standby"], primary], []
+            return primary, ["the backup does not come from a standby: no standby could be checked"]
+        return [] if prefers else [backup.FROM_STANDBY], []
 
     def read_members(self) -> list[Member]:
         known = self.descriptor["members"]

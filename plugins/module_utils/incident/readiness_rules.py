@@ -59,6 +59,10 @@ OTHER_TIMELINE = re.compile(r"repository \d+: no timeline is (foreign|newer)")
 CAN_SERVE = " can serve as primary"
 #: Name of a check by :func:`left_out_checks`.
 LEFT_OUT = re.compile(r"\S+ archives to repository (\d+)")
+#: Name of the check by :func:`rotation_checks`.
+ROTATION = "the key rotation has ended"
+#: Name of the check that fails if a serving repository lacks a timeline's history.
+HISTORY = re.compile(r"repository \d: each timeline has its history")
 
 Facts = t.Mapping[str, t.Any]
 
@@ -119,7 +123,7 @@ def judge(
     restored, awaited = verification_checks(window, forecast, now, verification_days)
     # Client writes come first. The other checks decide ``recoverable``.
     needed = [clients.check(), *cluster_checks(cluster), *repository_checks(cluster, window), *restored]
-    needed += left_out_checks(Serving(serving))
+    needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving))]
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -128,6 +132,7 @@ def judge(
     proofs = [*serving_checks(cluster, Serving(serving)), *awaited, *forecast_checks(forecast), *disasters]
     unproven = [one for one in proofs if one.verdict is Verdict.UNKNOWN]
     decisive = [*needed, *(one for one in proofs if one not in unproven)]
+    playbook, variables = advice([one.name for one in decisive if one.verdict is not Verdict.PASSED], cluster, window)
     return {
         "schema": SCHEMA,
         "utc": now.isoformat(timespec="seconds").replace("+00:00", "Z"),
@@ -141,9 +146,8 @@ def judge(
         "windows": current_windows(cluster, window),
         "checks": [check.as_dict() for check in [*needed, *proofs]],
         "unproven": [one.name for one in unproven],
-        "next_playbook": next_playbook(
-            [one.name for one in decisive if one.verdict is not Verdict.PASSED], cluster, window
-        ),
+        "next_playbook": playbook,
+        "next_variables": variables,
         "disasters": [one.as_dict() for one in outlooks],
         "verifications": [verification_line(one, now) for one in (forecast or {}).get("verified", [])],
         "forecasts": forecast_lines(forecast),
@@ -204,6 +208,13 @@ def left_out_checks(serving: Serving) -> t.Iterator[Check]:
         for repo in found.get("left_out_repositories", []):
             said = f"{name} leaves out repository {repo} since a recovery, until it can reach it during a rejoin"
             yield Check(f"{name} archives to repository {repo}", Verdict.FAILED, said)
+
+
+def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]:
+    """Report a key rotation that still runs, or that was interrupted."""
+    hosts = {"the repository host": window or {}, **serving.read}
+    if both := [name for name, found in hosts.items() if found.get("has_two_keys")]:
+        yield Check(ROTATION, Verdict.FAILED, f"a key rotation has not ended: two keys are in use on {listed(both)}")
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -297,20 +308,42 @@ def forecast_checks(forecast: Facts | None) -> list[Check]:
     return [Check(one["name"], Verdict(one["verdict"]), one["reason"]) for one in (forecast or {}).get("checks", [])]
 
 
-def next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> str | None:
-    """Return the playbook to run next. None: all checks have passed."""
+def advice(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> tuple[str | None, Facts]:
+    """Return the playbook to run next, and its variables. None: all checks have passed."""
     if not wrong:
-        return None
+        return None, {}
+    playbook = _next_playbook(wrong, cluster, window)
+    if playbook == "detect" and (repo := _without_backup(wrong, cluster, window)):
+        return "backup", {"resilience_backup_type": "full", "resilience_backup_repo": repo}
+    return playbook, {}
+
+
+def _next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> str:
     if window is not None and not window["windows"]:
         return "backup"
+    of_members = {name for name in wrong if name.startswith(("cluster", "clients"))}
     needs_rejoin = "cluster_commits_unconfirmed" in wrong or _repository_is_back(wrong, window)
     if (needs_rejoin or _gap_is_recent(wrong, cluster, window)) and "clients_can_write" not in wrong:
+        return "rejoin"
+    # Once the repository host has the new key, it refuses the WAL of members that have both.
+    if ROTATION in wrong and window is not None and of_members <= {"cluster_archiver_failing"}:
+        return "rotate_repository_key"
+    if any(map(HISTORY.fullmatch, wrong)) and not of_members:
         return "rejoin"
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
         return "runbooks.split_brain.respond"
     if all(name.endswith(CAN_SERVE) for name in wrong):
         return "status"
     return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect"
+
+
+def _without_backup(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> int | None:
+    """A serving repository that gets the primary's WAL, and has no backup that leads there. Members come first."""
+    if not (cluster and window) or any(name.startswith(("cluster", "clients")) for name in wrong):
+        return None
+    restorable = {one["repo"] for one in window["windows"] if one["timeline"] == cluster["timeline"]}
+    archiving = {one["repo"] for one in window.get("timelines", []) if one["newest"] == cluster["timeline"]}
+    return min(filter(serves, archiving - restorable), default=None)
 
 
 def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:

@@ -50,12 +50,12 @@ def of_observer(params: Result) -> Iterator[tuple[str, Result]]:
 
 def of_repository(params: Result) -> Iterator[tuple[str, Result]]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import asked_forecast
-    from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import asked_window, lost_repository
 
     given = {"stanza": params["stanza"] or params["cluster"]}
     asked = given | {"answer_within": ANSWER_SECONDS}
     window = asked_window.act(defaults(asked_window.argument_spec()) | asked, run_until(params["deadline"]))
-    yield "window", window
+    yield "window", window | {"has_two_keys": lost_repository.has_two_keys(asked_window.configuration())}
     given |= {"objectives": params["objectives"], "windows": window["windows"]}
     yield "forecast", asked_forecast.act(defaults(asked_forecast.argument_spec()) | given, time.time())
 

@@ -116,8 +116,9 @@ def segments(member: t.Mapping[str, t.Any], control: ControlData | None, lsn: st
     """The member's segments with WAL from ``lsn`` on."""
     if control is None or lsn is None:
         return []
-    found = controldata_facts.segments_since(member, lsn, control.wal_segment_bytes)
-    return [path for path in found if waldump.begun(path, control.wal_segment_bytes)]
+    with owned_files.as_user(member["os_user"]):
+        found = controldata_facts.segments_since(member, lsn, control.wal_segment_bytes)
+        return [path for path in found if waldump.begun(path, control.wal_segment_bytes)]
 
 
 def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Runner) -> None:

@@ -106,9 +106,13 @@ def unwaited(member: Facts, *, run: Runner) -> list[str]:
     return list(json.loads(LocalServer.of(member, run).value(UNWAITED)))
 
 
-def left_out_repositories(configuration: Path) -> list[int]:
-    """The repositories that a recovery has told this member not to archive to."""
-    return [repo for repo in lost_repository.left_out(owned_files.read(configuration) or "") if serves(repo)]
+def archiving(configuration: Path) -> dict[str, t.Any]:
+    """The repositories that a recovery has told this member to leave out, and whether it archives with two keys."""
+    text = owned_files.read(configuration) or ""
+    return {
+        "left_out_repositories": [repo for repo in lost_repository.left_out(text) if serves(repo)],
+        "has_two_keys": lost_repository.has_two_keys(text),
+    }
 
 
 def silent_repositories(member: Facts, configuration: Path, *, run: Runner) -> list[int]:

@@ -146,12 +146,17 @@ def _asked(
 
 
 def _configured() -> tuple[list[int], list[int]]:
-    """The repositories that this host uses, and those that it leaves out. Empty if its configuration is elsewhere."""
-    try:
-        text = Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
-    except OSError:
-        return [], []
+    """The repositories that this host uses, and those that it leaves out."""
+    text = configuration()
     return lost_repository.repositories(text), lost_repository.left_out(text)
+
+
+def configuration() -> str:
+    """pgBackRest's configuration on this host. Empty if it is elsewhere."""
+    try:
+        return Path(os.environ.get("PGBACKREST_CONFIG", CONFIGURATION)).read_text(encoding="utf-8")
+    except OSError:
+        return ""
 
 
 def _read(

@@ -78,6 +78,11 @@ def left_out(configuration: str) -> list[int]:
     return sorted({*repositories(configuration.replace(PREFIX, ""))} - {*repositories(configuration)})
 
 
+def has_two_keys(configuration: str) -> bool:
+    """Whether WAL goes to the repositories of two keys. Only sections for single commands have earlier keys."""
+    return not all(map(serves, repositories(configuration.partition("\n[global:")[0])))
+
+
 def demand_another(configuration: str, repo: int) -> None:
     """:raises InputError: there is no other repository, so WAL would not be archived."""
     others = [number for number in repositories(configuration) if serves(number) and number != repo]

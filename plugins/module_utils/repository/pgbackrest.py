@@ -32,6 +32,7 @@ LOCKED = 50
 
 WRONG_KEY = "the repository's key is wrong"
 NO_PRIMARY, NO_HOST = "no primary could be reached", "a host cannot be reached"
+NOT_REPLAYED = "the standby has not replayed up to the backup's start in time"
 TWO_VERSIONS = r"expected value '([^']+)' for greeting key 'version' but got '([^']+)'"
 #: Pattern of an error message, its meaning with the pattern's groups, and the next step. The first match counts.
 MEANINGS: tuple[tuple[str, str, str], ...] = (
@@ -74,6 +75,11 @@ MEANINGS: tuple[tuple[str, str, str], ...] = (
         r"unable to acquire lock",
         "another pgBackRest process works on this stanza",
         "wait until that process has ended (pgbackrest info shows its progress), then run this command again",
+    ),
+    (
+        r"timeout before standby (replayed to|checkpoint lsn reached)",
+        NOT_REPLAYED,
+        "end the oldest transaction in the standby's pg_stat_activity, then run this command again",
     ),
     (
         r"WAL segment .* was not archived before|\[082\]",
@@ -390,6 +396,12 @@ def meaning(complaint: str) -> tuple[str, str] | None:
         if found := re.search(pattern, complaint, re.DOTALL):
             return found.expand(what), step
     return None
+
+
+def primary_may_help(complaint: str) -> bool:
+    """Whether a failed backup from a standby may succeed from the primary: the repository is not the problem."""
+    found = meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
+    return found is None or found[0] in (NO_HOST, NO_PRIMARY, NOT_REPLAYED)
 
 
 def explained(error: CommandFailed) -> CommandFailed:

@@ -292,6 +292,20 @@ def test_files_come_from_a_healthy_standby_or_else_from_the_primary() -> None:
         )
 
 
+def test_files_come_from_the_primary_if_the_standby_does_not_replay_in_time() -> None:
+    with real_cluster() as cluster:
+        cluster.add_standby()
+        with cluster.conf.open("a") as configuration:
+            configuration.write("\n[global:backup]\narchive-timeout=10\n")
+        with (cluster.folder / "standby/postgresql.conf").open("a") as settings:
+            settings.write("recovery_min_apply_delay=1h\n")
+        cluster.control("standby", "restart", f"--log={cluster.folder}/standby.log")
+        cluster.sql("CREATE TABLE held_back ()")
+        code, line = cluster.take("1-full")
+        assert (code, line["verdict"]) == (0, "passed"), line["checks"]
+        assert "the standby has not replayed" in line["warnings"][0]
+
+
 FAKETIME = sorted(Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
 
 

@@ -233,10 +233,3 @@ def test_files_are_read_from_the_first_standby_if_it_is_healthy() -> None:
         assert backups_rules.standby([PRIMARY, member("a2", Standing.STANDBY, **fault), second]) == (None, why)
     assert backups_rules.standby([PRIMARY])[0] is None
     assert backups_rules.standby([first])[1] == "no member answers as primary"
-
-
-def test_the_primary_replaces_a_lost_standby_but_not_a_full_repository() -> None:
-    for complaint in ("ERROR: [056]: unable to find standby cluster", "ERROR: [103]: Connection refused", ""):
-        assert backups_rules.another_source_may_help(complaint)
-    for complaint in ("ERROR: [064]: No space left on device", "WARN: x\nERROR: [050]: unable to acquire lock"):
-        assert not backups_rules.another_source_may_help(complaint)

@@ -299,3 +299,40 @@ def test_a_repository_that_a_member_leaves_out_needs_a_rejoin_once_it_is_back() 
     assert (status["recoverable"], status["next_playbook"]) == ("failed", "rejoin")
     assert judged(serving=serving, window=None)["next_playbook"] == "detect"
     assert judged(serving=serving, cluster={**CLUSTER, "verdict": "unknown"})["next_playbook"] == "detect"
+
+
+ARCHIVER, STOPPED = (
+    {**CLUSTER, "verdict": "failed", "hazards": [{"code": code, "verdict": "failed", "detail": ""}]}
+    for code in ("archiver_failing", "standby_not_streaming")
+)
+
+
+@pytest.mark.parametrize(
+    ("repository", "standby", "cluster", "advice"),
+    [
+        (True, False, CLUSTER, "rotate_repository_key"),
+        (False, True, ARCHIVER, "rotate_repository_key"),
+        (True, True, STOPPED, "detect"),
+        (False, False, ARCHIVER, "detect"),
+    ],
+)
+def test_an_unfinished_key_rotation_is_advised_once_all_members_run(
+    repository: bool, standby: bool, cluster: dict[str, t.Any], advice: str
+) -> None:
+    serving = [{"item": "pg-a2", "lacks": [], "unread": [], "has_two_keys": standby}]
+    status = judged(cluster=cluster, window={**WINDOW, "has_two_keys": repository}, serving=serving)
+    assert (status["verdict"], status["next_playbook"]) == ("failed", advice)
+
+
+def test_a_missing_history_needs_a_rejoin() -> None:
+    lacks = {"name": "repository 2: each timeline has its history", "verdict": "failed", "reason": ""}
+    assert judged(window={**WINDOW, "checks": [lacks]})["next_playbook"] == "rejoin"
+
+
+@pytest.mark.parametrize(("newest", "advice", "repo"), [(3, "backup", 2), (2, "detect", None)])
+def test_a_repository_with_the_primarys_wal_and_no_backup_for_it_needs_one(
+    newest: int, advice: str, repo: int | None
+) -> None:
+    windows = [WINDOW["windows"][0], {"repo": 2, "timeline": 2, "to_lsn": "0/9000000"}]
+    status = judged(window={**WINDOW, "windows": windows, "timelines": [{"repo": 2, "newest": newest, "aside": []}]})
+    assert (status["next_playbook"], status["next_variables"].get("resilience_backup_repo")) == (advice, repo)

@@ -44,3 +44,8 @@ def test_the_segments_before_the_fork_are_archived_once_and_no_others() -> None:
 def archived(cluster: real.Cluster) -> set[str]:
     files = (cluster.folder / "repo2/archive").rglob("0000000?[.0]*")
     return {file.name.split("-")[0] for file in files if file.is_file()}
+
+
+@pytest.mark.parametrize(("section", "two"), [("", True), ("[global:info]\n", False)])
+def test_an_earlier_key_that_is_only_read_is_no_second_key(section: str, two: bool) -> None:
+    assert lost_repository.has_two_keys(f"[global]\nrepo1-path=/a\n{section}repo21-path=/a/key-2\n") is two

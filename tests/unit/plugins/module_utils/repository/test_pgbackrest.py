@@ -247,3 +247,10 @@ def test_without_a_commit_in_a_segment_the_previous_one_is_read() -> None:
     client = pgbackrest.Client(Repository({last: switch, before: DUMP}), "lab")
     end = archive_facts.holdings(client, stanza, 1, "/bin").ends[16]
     assert (end.last_record, end.commit_time) == (0xFF000028, pytest.approx(1795431567.978563))
+
+
+def test_the_primary_replaces_a_lost_standby_but_not_a_full_repository() -> None:
+    for complaint in ("ERROR: [056]: unable to find standby cluster", "ERROR: [103]: Connection refused", ""):
+        assert pgbackrest.primary_may_help(complaint)
+    for complaint in ("ERROR: [064]: No space left on device", "WARN: x\nERROR: [050]: unable to acquire lock"):
+        assert not pgbackrest.primary_may_help(complaint)
