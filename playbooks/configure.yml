@@ -16,6 +16,24 @@
   vars:
     operation: configure
 
+- name: Check that no password rotation is due
+  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  tasks:
+    - name: Read which password generation the hosts use
+      fraiseql.resilience.shell_info:
+        cmd: grep -sPo '"resilience_password_generation":\s*"?\K\d+' /etc/fraiseql-resilience/layout.json || true
+      register: generation_used
+
+    # The new files would name roles that do not exist, and the hosts would undo each try.
+    - name: Check that the hosts use the inventory's password generation
+      fraiseql.resilience.require:
+        that: generation_used.stdout in ['', resilience_password_generation | default(1) | string]
+        message: >-
+          The inventory has password generation {{ resilience_password_generation | default(1) }}, but the hosts use generation
+          {{ generation_used.stdout }}. The playbook configure does not change passwords
+        next_playbook: rotate_passwords
+
 - name: Change the configuration, so that the hosts undo a bad change
   ansible.builtin.import_playbook: plays/configuration_trial.yml
   vars:

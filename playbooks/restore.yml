@@ -168,7 +168,7 @@
         restoring:
           observer: ["{{ inventory_hostname }}"]
           members: "{{ restore.members }}"
-          to_earlier_state: "{{ [restore.member] if restore.type != 'default' else [] }}"
+          with_other_logins: "{{ [restore.member] if restore.type != 'default' or resilience_password_generation | default(1) | int > 1 else [] }}"
           under_patroni: "{{ [restore.member] if cluster.engine == 'patroni' else [] }}"
           others: "{{ restore.members | reject('==', restore.member) }}"
           new: "{{ new_members }}"
@@ -265,9 +265,9 @@
     - name: Replay WAL up to the restore target and accept writes
       ansible.builtin.include_tasks: tasks/restore_recovered.yml
 
-# An earlier state can lack these roles, or have their old passwords. Then no standby could replicate from the restored member.
+# An earlier state can lack these roles, or have their old passwords. Then neither a standby nor the observer could log in.
 - name: Update the collection's PostgreSQL roles in the restored data
-  hosts: "{{ hostvars.localhost.restoring.to_earlier_state | default([]) }}"
+  hosts: "{{ hostvars.localhost.restoring.with_other_logins | default([]) }}"
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   tasks:
@@ -275,6 +275,18 @@
       ansible.builtin.include_role:
         name: fraiseql.resilience.postgresql
         tasks_from: accounts.yml
+
+# The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
+# far.
+- name: Wait until every repository has the new timeline
+  hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
+  gather_facts: false
+  tasks:
+    - name: Wait until every repository has the new timeline
+      fraiseql.resilience.pgbackrest_stanza:
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        state: checked
+      delegate_to: "{{ restore.member }}"
 
 - name: Let Patroni manage the restored member again
   hosts: "{{ hostvars.localhost.restoring.under_patroni | default([]) }}"

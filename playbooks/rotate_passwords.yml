@@ -97,7 +97,25 @@
       ansible.builtin.include_tasks: tasks/clients_watched.yml
       when: not ansible_check_mode
 
-- name: Create the new login roles, and let every program use them
+# If this run is killed, each login that a member's files name already works.
+- name: Create the new login roles
+  hosts: "resilience_members_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+  tasks:
+    - name: Create the login roles that the members will use
+      ansible.builtin.include_tasks: tasks/logins_created.yml
+      when: not ansible_check_mode and inventory_hostname == hostvars[observer].cluster.primary
+
+    - name: Write the new password file for replication
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.replication
+        tasks_from: passfile.yml
+      when: not ansible_check_mode and hostvars[observer].cluster.engine == 'manual'
+
+- name: Let every program use the new login roles
   ansible.builtin.import_playbook: site.yml
   vars:
     resilience_site_trial: false

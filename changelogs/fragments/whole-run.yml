@@ -22,3 +22,8 @@ security_fixes:
     backup that a repository lacks.
   - >-
     failover, rejoin - the printed command that starts PostgreSQL no longer waits for ever for a start that hangs.
+  - >-
+    rejoin, restore - a member is built even if the inventory has passwords whose rotation has not ended. So is a known host if the
+    inventory has a new encryption key. configure prints the password rotation instead of failing its trial.
+  - >-
+    restore - the observer can log in to the restored member even if the restore then stops at a repository.

@@ -29,11 +29,3 @@
     member: "{{ restore.member }}"
     monotonic_ns: "{{ recovery.clock }}"
     detail: "{{ restore.member }} on timeline {{ recovery.timeline }}, {{ recovery.ended_at.reason | default('') }}"
-
-# The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
-# far.
-- name: restore_recovered | Wait until every repository has the new timeline
-  fraiseql.resilience.pgbackrest_stanza:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    state: checked
-  delegate_to: "{{ restore.member }}"

@@ -60,7 +60,7 @@ options:
     type: str
     default: postgres
   timeout:
-    description: Seconds that the backup may take.
+    description: Seconds that the backup may take. If it fails on a standby, a second try on the primary has as many.
     type: float
     default: 86400.0
 attributes:

@@ -334,3 +334,13 @@ def test_the_advice_does_not_wait_for_a_start_that_hangs(fresh_lab: Lab, tmp_pat
     lab.said("pg-a2", f"systemctl restart --no-block {UNIT}")
     Machines(lab).crash("pg-a1")
     follow_the_advice(lab, tmp_path)
+
+
+def test_a_member_is_built_while_the_inventory_has_unused_secrets(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, on_call = fresh_lab, OnCall(Machines(fresh_lab), tmp_path, print)
+    renewal.next_passwords(lab)
+    assert "rotate_passwords" in on_call.run(on_call.command("configure")).advised
+    renewal.next_key(lab)
+    lab.said("pg-a2", f"systemctl stop {UNIT} && find {DATA} -mindepth 1 -delete")
+    follow_the_advice(lab, tmp_path)
+    assert on_call.run(on_call.command("switchover", candidate="pg-a2")).passed

@@ -48,10 +48,15 @@
   ansible.builtin.include_tasks: ../host_begun.yml
   when: new_host
 
+- name: engine_manual | rejoined | Create the login roles that the member will use
+  ansible.builtin.include_tasks: ../logins_created.yml
+  when: new_host or back.method == 'build'
+
+# The inventory may have an encryption key that the repositories do not use yet. So a known host keeps its pgBackRest.
 - name: engine_manual | rejoined | Set up the member and restore missing data
   ansible.builtin.include_role:
     name: "fraiseql.resilience.{{ part }}"
   loop: [postgresql, pgbackrest, replication, health]
   loop_control:
     loop_var: part
-  when: new_host or back.method == 'build'
+  when: new_host or (back.method == 'build' and part != 'pgbackrest')

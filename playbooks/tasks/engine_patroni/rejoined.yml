@@ -30,6 +30,10 @@
   ansible.builtin.include_tasks: ../host_begun.yml
   when: new_host
 
+- name: engine_patroni | rejoined | Create the login roles that the member will use
+  ansible.builtin.include_tasks: ../logins_created.yml
+  when: new_host
+
 - name: engine_patroni | rejoined | Set up the new member under Patroni
   ansible.builtin.include_role:
     name: "fraiseql.resilience.{{ part }}"

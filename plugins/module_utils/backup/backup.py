@@ -69,7 +69,7 @@ def take(
     try:
         return once(options)
     except CommandError as error:
-        if FROM_PRIMARY in options or not pgbackrest.primary_may_help(error.stderr_tail):
+        if FROM_PRIMARY in options or "backup" not in error.argv or not pgbackrest.primary_may_help(error.stderr_tail):
             raise
         taken = once([*(one for one in options if one != FROM_STANDBY), FROM_PRIMARY])
         return replace(taken, warnings=(f"the backup does not come from a standby: {error.message}", *taken.warnings))

@@ -63,6 +63,9 @@ LEFT_OUT = re.compile(r"\S+ archives to repository (\d+)")
 ROTATION = "the key rotation has ended"
 #: Name of the check that fails if a serving repository lacks a timeline's history.
 HISTORY = re.compile(r"repository \d: each timeline has its history")
+#: Names of the checks that fail if a serving repository does not answer, or is damaged.
+UNREAD = re.compile(r"repository \d: it can be read")
+DAMAGED = re.compile(r"repository \d: (backups are there|page checksums hold|no segment is there twice)")
 
 Facts = t.Mapping[str, t.Any]
 
@@ -214,7 +217,8 @@ def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]
     """Report a key rotation that still runs, or that was interrupted."""
     hosts = {"the repository host": window or {}, **serving.read}
     if both := [name for name, found in hosts.items() if found.get("has_two_keys")]:
-        yield Check(ROTATION, Verdict.FAILED, f"a key rotation has not ended: two keys are in use on {listed(both)}")
+        said = f"a key rotation has not ended: two keys are in use on {listed(both)}. If it still runs, wait for it"
+        yield Check(ROTATION, Verdict.FAILED, said)
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -312,38 +316,34 @@ def advice(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) 
     """Return the playbook to run next, and its variables. None: all checks have passed."""
     if not wrong:
         return None, {}
-    playbook = _next_playbook(wrong, cluster, window)
-    if playbook == "detect" and (repo := _without_backup(wrong, cluster, window)):
-        return "backup", {"resilience_backup_type": "full", "resilience_backup_repo": repo}
-    return playbook, {}
-
-
-def _next_playbook(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> str:
     if window is not None and not window["windows"]:
-        return "backup"
-    of_members = {name for name in wrong if name.startswith(("cluster", "clients"))}
+        return "backup", {}
     needs_rejoin = "cluster_commits_unconfirmed" in wrong or _repository_is_back(wrong, window)
     if (needs_rejoin or _gap_is_recent(wrong, cluster, window)) and "clients_can_write" not in wrong:
-        return "rejoin"
-    # Once the repository host has the new key, it refuses the WAL of members that have both.
-    if ROTATION in wrong and window is not None and of_members <= {"cluster_archiver_failing"}:
-        return "rotate_repository_key"
-    if any(map(HISTORY.fullmatch, wrong)) and not of_members:
-        return "rejoin"
+        return "rejoin", {}
+    if cluster and window and (completion := _completion(wrong, cluster, window)):
+        return completion
     if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
-        return "runbooks.split_brain.respond"
+        return "runbooks.split_brain.respond", {}
     if all(name.endswith(CAN_SERVE) for name in wrong):
-        return "status"
-    return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect"
+        return "status", {}
+    return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect", {}
 
 
-def _without_backup(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> int | None:
-    """A serving repository that gets the primary's WAL, and has no backup that leads there. Members come first."""
-    if not (cluster and window) or any(name.startswith(("cluster", "clients")) for name in wrong):
+def _completion(wrong: t.Sequence[str], cluster: Facts, window: Facts) -> tuple[str, Facts] | None:
+    """What adds a missing part to the repositories. Faults of members and of repositories come first."""
+    faults = {name for name in wrong if name.startswith(("cluster", "clients")) or UNREAD.match(name)}
+    # Once the repository host has the new key, it refuses the WAL of members that have both.
+    if ROTATION in wrong and faults <= {"cluster_archiver_failing"}:
+        return "rotate_repository_key", {}
+    if faults or any(DAMAGED.match(name) or OTHER_TIMELINE.match(name) for name in wrong):
         return None
+    if any(map(HISTORY.match, wrong)):
+        return "rejoin", {}
     restorable = {one["repo"] for one in window["windows"] if one["timeline"] == cluster["timeline"]}
     archiving = {one["repo"] for one in window.get("timelines", []) if one["newest"] == cluster["timeline"]}
-    return min(filter(serves, archiving - restorable), default=None)
+    repo = min(filter(serves, archiving - restorable), default=None)
+    return ("backup", {"resilience_backup_type": "full", "resilience_backup_repo": repo}) if repo else None
 
 
 def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:

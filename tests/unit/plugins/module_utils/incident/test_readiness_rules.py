@@ -324,9 +324,21 @@ def test_an_unfinished_key_rotation_is_advised_once_all_members_run(
     assert (status["verdict"], status["next_playbook"]) == ("failed", advice)
 
 
-def test_a_missing_history_needs_a_rejoin() -> None:
-    lacks = {"name": "repository 2: each timeline has its history", "verdict": "failed", "reason": ""}
-    assert judged(window={**WINDOW, "checks": [lacks]})["next_playbook"] == "rejoin"
+@pytest.mark.parametrize(
+    ("also", "has_two_keys", "advice"),
+    [
+        ("1: each timeline has its history", False, "rejoin"),
+        ("1: it can be read", False, "detect"),
+        ("2: no timeline is foreign", False, "detect"),
+        ("2: backups are there", False, "detect"),
+        ("2: it can be read", True, "detect"),
+        ("22: it can be read", True, "rotate_repository_key"),
+    ],
+)
+def test_only_a_sound_repository_gets_its_missing_history(also: str, has_two_keys: bool, advice: str) -> None:
+    names = ("2: each timeline has its history", also)
+    checks = [{"name": f"repository {name}", "verdict": "failed", "reason": ""} for name in names]
+    assert judged(window={**WINDOW, "checks": checks, "has_two_keys": has_two_keys})["next_playbook"] == advice
 
 
 @pytest.mark.parametrize(("newest", "advice", "repo"), [(3, "backup", 2), (2, "detect", None)])
