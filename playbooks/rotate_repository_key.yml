@@ -225,6 +225,17 @@
       fraiseql.resilience.configuration:
         state: returned
 
+# pg_receivewal restarts with the inventory's password, whose own rotation may be still to come.
+- name: Create the login roles that the repository host will use
+  hosts: "{{ groups.resilience_key_members | default([]) | first | default('!all') }}"
+  gather_facts: true
+  gather_subset: ["!all", "!min", distribution]
+  vars:
+    observer: "{{ groups.resilience_key_repositories | first }}"
+  tasks:
+    - name: Create the login roles that the repository host will use
+      ansible.builtin.include_tasks: tasks/logins_created.yml
+
 - name: Create repositories for the new encryption key
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
@@ -362,7 +373,10 @@
   any_errors_fatal: true
   vars:
     # Repositories of earlier keys have numbers above 10. Old damage in them does not concern the new key.
-    checks: "{{ rotated.checks + escrow.checks + window.checks | selectattr('name', 'match', 'repository [0-9]:') | list }}"
+    checks: >-
+      {{ rotated.checks + escrow.checks + window.checks | selectattr('name', 'match', 'repository [0-9]:') | list
+         + [{'name': 'pg_receivewal streams as before', 'verdict': 'failed' if stopped else 'passed', 'reason': stopped | join('; ')}] }}
+    stopped: "{{ afterwards.hazards | selectattr('code', '==', 'receiver_away') | reject('in', cluster.hazards) | map(attribute='detail') }}"
   tasks:
     - name: Load the variables of role pgbackrest
       ansible.builtin.include_role:
@@ -402,6 +416,13 @@
         earlier: "{{ rotation.kept }}"
         repos: "{{ rotation.earlier }}"
       register: rotated
+
+    - name: Wait until pg_receivewal streams again
+      fraiseql.resilience.cluster_info:
+        healthy_within: 30
+        counted: [receiver_away]
+      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      register: afterwards
 
     - name: Record when the new encryption key was in use
       fraiseql.resilience.rto_timer:

@@ -27,3 +27,5 @@ security_fixes:
     inventory has a new encryption key. configure prints the password rotation instead of failing its trial.
   - >-
     restore - the observer can log in to the restored member even if the restore then stops at a repository.
+  - >-
+    rotate_repository_key - pg_receivewal keeps streaming if the inventory has new passwords, too. The rotation fails if it has stopped.

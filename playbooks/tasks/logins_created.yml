@@ -1,5 +1,5 @@
 ---
-# Included on a member before it gets the inventory's passwords. Needs: observer.
+# Included on a member before a host gets the inventory's passwords. Needs: observer, a host that has registered cluster.
 - name: logins_created | Create the login roles that the member will use
   ansible.builtin.include_role:
     name: fraiseql.resilience.postgresql

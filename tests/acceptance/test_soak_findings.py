@@ -344,3 +344,11 @@ def test_a_member_is_built_while_the_inventory_has_unused_secrets(fresh_lab: Lab
     lab.said("pg-a2", f"systemctl stop {UNIT} && find {DATA} -mindepth 1 -delete")
     follow_the_advice(lab, tmp_path)
     assert on_call.run(on_call.command("switchover", candidate="pg-a2")).passed
+
+
+def test_both_rotations_end_if_the_inventory_has_both_new_secrets(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, on_call = fresh_lab, OnCall(Machines(fresh_lab), tmp_path, print)
+    renewal.next_passwords(lab)
+    renewal.next_key(lab)
+    for playbook in ("rotate_repository_key", "status", "rotate_passwords", "status"):
+        assert (result := on_call.run(on_call.command(playbook))).passed, result.error

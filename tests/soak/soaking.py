@@ -37,6 +37,8 @@ for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=sam
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: How the operations begin that every healthy cluster allows.
 ALWAYS_POSSIBLE = ("backup", "configure", "restore_table", "rotate_", "site", "switchover", "verify")
+#: How often the operator begins such an operation again.
+TRIES = 3
 #: A member that `status` calls healthy has caught up within this time.
 HEALTHY_SECONDS = 60
 #: After a fault, a run may wait for a host. The history then goes on beside it.
@@ -320,10 +322,12 @@ class Round:
     def _postponed_done(self) -> list[Finding]:
         """Clients or the object store may be in the way of planned work. Without them, it must succeed."""
         for command in self._postponed:
-            # The advice may end with another playbook.
-            self._on_call.follow(command)
-            last = [run for run in self._on_call.runs if run.playbook == name_of(command)][-1]
-            if not last.passed and not (result := self._on_call.run(command)).passed:
+            # The advice may end with another playbook, such as a rotation that was due.
+            for _once in range(TRIES):
+                result = self._on_call.follow(command)
+                if [run for run in self._on_call.runs if run.playbook == name_of(command)][-1].passed:
+                    break
+            else:
                 return [Finding("advice", f"{name_of(command)} fails on a healthy cluster: {result.error}")]
             self._finish(name_of(command))
         return self._on_call.recover() if self._postponed else []
