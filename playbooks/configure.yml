@@ -28,11 +28,12 @@
     # The new files would name roles that do not exist, and the hosts would undo each try.
     - name: Check that the hosts use the inventory's password generation
       fraiseql.resilience.require:
-        that: generation_used.stdout in ['', resilience_password_generation | default(1) | string]
+        that: generation_used.stdout == '' or generation_used.stdout | int >= resilience_password_generation | default(1) | int
         message: >-
           The inventory has password generation {{ resilience_password_generation | default(1) }}, but the hosts use generation
           {{ generation_used.stdout }}. The playbook configure does not change passwords
         next_playbook: rotate_passwords
+      when: not (ansible_check_mode and resilience_configure_report | default(false) | bool)
 
 - name: Change the configuration, so that the hosts undo a bad change
   ansible.builtin.import_playbook: plays/configuration_trial.yml

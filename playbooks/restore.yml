@@ -274,7 +274,10 @@
     - name: Create missing roles and set their current passwords
       ansible.builtin.include_role:
         name: fraiseql.resilience.postgresql
-        tasks_from: accounts.yml
+        tasks_from: "{{ 'logins' if restored_type == 'default' else 'accounts' }}.yml"
+      vars:
+        restored_type: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].restore.type }}"
+        __postgresql_primary_now: "{{ inventory_hostname }}"
 
 # The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
 # far.

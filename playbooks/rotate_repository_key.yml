@@ -375,8 +375,8 @@
     # Repositories of earlier keys have numbers above 10. Old damage in them does not concern the new key.
     checks: >-
       {{ rotated.checks + escrow.checks + window.checks | selectattr('name', 'match', 'repository [0-9]:') | list
-         + [{'name': 'pg_receivewal streams as before', 'verdict': 'failed' if stopped else 'passed', 'reason': stopped | join('; ')}] }}
-    stopped: "{{ afterwards.hazards | selectattr('code', '==', 'receiver_away') | reject('in', cluster.hazards) | map(attribute='detail') }}"
+         + ([{'name': 'pg_receivewal streams', 'verdict': 'failed', 'reason': stopped | join('; ')}] if stopped else []) }}
+    stopped: "{{ afterwards.hazards | selectattr('code', 'in', ['receiver_away', 'no_primary']) | map(attribute='detail') }}"
   tasks:
     - name: Load the variables of role pgbackrest
       ansible.builtin.include_role:
@@ -420,7 +420,7 @@
     - name: Wait until pg_receivewal streams again
       fraiseql.resilience.cluster_info:
         healthy_within: 30
-        counted: [receiver_away]
+        counted: [receiver_away, no_primary]
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
       register: afterwards
 

@@ -29,3 +29,5 @@ security_fixes:
     restore - the observer can log in to the restored member even if the restore then stops at a repository.
   - >-
     rotate_repository_key - pg_receivewal keeps streaming if the inventory has new passwords, too. The rotation fails if it has stopped.
+  - >-
+    restore_commit - the old data of a restore that has not ended are no longer removed.

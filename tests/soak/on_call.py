@@ -23,7 +23,7 @@ from lab_hosts import TOP
 from machines import Machines
 
 #: A command on a line of its own, as `detect` and the questions of a runbook print it.
-PRINTED = re.compile(r"^ +(\S*ansible-playbook .*)$", re.MULTILINE)
+PRINTED = re.compile(r'^ +([^\s"]*ansible-playbook .*)$', re.MULTILINE)
 ANSWER = re.compile(r"resilience_runbook_answers=(?:\S*[./])?(\w+)\S*=(\w+)")
 TARGET = re.compile(r"resilience_restore_target\W+([\d-]+ [\d:.]+\+00)")
 ACCEPT = "resilience_accept_loss"

@@ -36,7 +36,7 @@ for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=sam
 """
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: How the operations begin that every healthy cluster allows.
-ALWAYS_POSSIBLE = ("backup", "configure", "restore_table", "rotate_", "site", "switchover", "verify")
+ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
 #: How often the operator begins such an operation again.
 TRIES = 3
 #: A member that `status` calls healthy has caught up within this time.
@@ -137,6 +137,7 @@ class Round:
         self._copied: list[str] = []
         self._found: list[Finding] = []
         self._postponed: list[str] = []
+        self._unrestored: set[Table] = set()
         self._patience: float | None = None
         self._lasting: set[tuple[str, ...]] = set()
         #: The faults, operations and mistakes that had an effect.
@@ -273,11 +274,14 @@ class Round:
 
     def _compare(self, table: Table, command: str) -> Result:
         """A later step may take the restored table away, so it is compared at once."""
-        if (result := self._operate(command)).passed and (primary := self._machines.primary()):
+        if (result := self._on_call.run(command)).passed and (primary := self._machines.primary()):
             ask = functools.partial(self._machines.sql, primary, database=table.database)
             missing = self._on_call.runs[-1].alone and ask(f"SELECT to_regclass('{table.restored}')") == ""
             if missing or ask(ROWS.format(table.restored)) not in (None, self._soak.rows[table]):
                 self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
+        elif not result.passed and self._on_call.runs[-1].calm:
+            # The end of the round restores the table again, as after a user's mistake.
+            self._unrestored.add(table)
         return result
 
     def _wait(self) -> None:
@@ -335,7 +339,7 @@ class Round:
     def _mistake_undone(self, table: Table) -> list[Finding]:
         """Only the user knows of a mistake, so `status` gives no advice for it."""
         ask = functools.partial(self._soak.ask, self._soak.primary(), database=table.database)
-        if ask(ROWS.format(table.name)) != self._soak.rows[table]:
+        if table in self._unrestored or ask(ROWS.format(table.name)) != self._soak.rows[table]:
             ask(f"DROP TABLE IF EXISTS {table.restored}")
             if not (result := self._on_call.follow(self._restore_table(table))).passed:
                 return [Finding("advice", f"the advice does not lead to the restored table: {result.error}")]

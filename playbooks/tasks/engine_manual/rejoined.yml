@@ -44,13 +44,13 @@
     state: standby
   when: back.method != 'build'
 
-- name: engine_manual | rejoined | Mark the new member's setup as incomplete
-  ansible.builtin.include_tasks: ../host_begun.yml
-  when: new_host
-
 - name: engine_manual | rejoined | Create the login roles that the member will use
   ansible.builtin.include_tasks: ../logins_created.yml
   when: new_host or back.method == 'build'
+
+- name: engine_manual | rejoined | Mark the new member's setup as incomplete
+  ansible.builtin.include_tasks: ../host_begun.yml
+  when: new_host
 
 # The inventory may have an encryption key that the repositories do not use yet. So a known host keeps its pgBackRest.
 - name: engine_manual | rejoined | Set up the member and restore missing data

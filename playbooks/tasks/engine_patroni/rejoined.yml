@@ -26,12 +26,12 @@
     state: started
   when: not new_host
 
-- name: engine_patroni | rejoined | Mark the new member's setup as incomplete
-  ansible.builtin.include_tasks: ../host_begun.yml
-  when: new_host
-
 - name: engine_patroni | rejoined | Create the login roles that the member will use
   ansible.builtin.include_tasks: ../logins_created.yml
+  when: new_host
+
+- name: engine_patroni | rejoined | Mark the new member's setup as incomplete
+  ansible.builtin.include_tasks: ../host_begun.yml
   when: new_host
 
 - name: engine_patroni | rejoined | Set up the new member under Patroni

@@ -319,10 +319,15 @@ def write_state(state: t.Mapping[str, t.Any]) -> None:
 
 
 def commit(place: Place, *, check_mode: bool) -> list[str]:
-    """Remove every data directory that restores have kept beside this one. Returns their paths."""
+    """Remove every data directory that restores have kept beside this one. Returns their paths.
+
+    :raises RefusedError: a restore has not ended, so these data are the only way back.
+    """
     with owned_files.as_owner(place.data_dir, reading=True):
         found = place.data_dir.parent.glob(f"{place.data_dir.name}.kept-*")
         kept = sorted(path for path in found if path.is_dir() and not path.is_symlink())
+    if kept and _taken_up(place, read_state()):
+        raise RefusedError(f"a restore of {place.data_dir} has not ended, so its old data stay", next_playbook="status")
     if not check_mode:
         for path in kept:
             tablespaces.remove_kept(path, place.os_user)

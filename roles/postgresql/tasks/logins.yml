@@ -15,5 +15,4 @@
 
     - name: logins | Create the missing login roles
       fraiseql.resilience.postgresql_accounts:
-        roles: "{{ __postgresql_login_roles }}"
-      when: __postgresql_logins.replaced_passwords | length == 0
+        roles: "{{ __postgresql_login_roles | rejectattr('name', 'in', __postgresql_logins.replaced_passwords) }}"

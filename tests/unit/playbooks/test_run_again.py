@@ -359,9 +359,10 @@ def test_old_damage_does_not_fail_a_key_rotation(tmp_path: Path) -> None:
     last = yaml.safe_load((PLAYBOOKS / "rotate_repository_key.yml").read_text())[-1]
     found = [{"name": f"repository {repo}: WAL has no gap", "verdict": "failed"} for repo in (1, 11, 12)]
     known = {"rotated": {"checks": []}, "escrow": {"checks": []}, "window": {"checks": found}}
+    known["afterwards"] = {"hazards": [{"code": "receiver_away", "detail": "away"}]}
     code, said, judged = run(tmp_path, [kept(tmp_path, "checks")], {**last["vars"], **known})
     assert code == 0, said
-    assert judged == found[:1]
+    assert judged == [found[0], {"name": "pg_receivewal streams", "verdict": "failed", "reason": "away"}]
 
 
 # A failover ----------------------------------------------------------------------------------------------------------
