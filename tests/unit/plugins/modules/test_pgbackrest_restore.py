@@ -393,6 +393,16 @@ def test_commit_removes_only_data_that_restores_have_kept(place: restore.Place) 
     assert place.whole()
 
 
+def test_commit_keeps_the_old_data_of_a_restore_that_still_recovers(place: restore.Place) -> None:
+    old = place.data_dir.parent / "main.kept-20261123T100000Z"
+    old.mkdir()
+    restore.write_state({"state": "restored", "kept": str(old)})
+    (place.data_dir / "recovery.signal").touch()
+    with pytest.raises(RefusedError, match="has not ended"):
+        restore.commit(place, check_mode=False)
+    assert old.exists()
+
+
 def test_check_mode_returns_a_plan(place: restore.Place, monkeypatch: pytest.MonkeyPatch) -> None:
     run = PgBackRest(place.data_dir)
     member = {
