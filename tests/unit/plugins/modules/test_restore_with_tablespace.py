@@ -107,6 +107,7 @@ def test_a_restore_that_is_killed_while_it_keeps_tablespaces_loses_no_file(
 
 def test_a_commit_removes_only_the_kept_files(cluster: real.Cluster) -> None:
     restored(cluster)
+    assert content(cluster) == WANTED
     restore.commit(place_of(cluster), check_mode=False)
     assert list(cluster.folder.glob("**/*kept-*")) == []
     assert content(cluster) == WANTED
