@@ -224,6 +224,8 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(rejoin, "STATE", tmp_path / "rejoin.json")
     monkeypatch.setattr(diverged, "FOLDER", tmp_path / "diverged")
     monkeypatch.setattr(diverged, "LOGINS", tmp_path / "logins")
+    # The files of this simulated host belong to the user of the test.
+    monkeypatch.setattr(diverged.owned_files, "as_user", contextlib.nullcontext)
     monkeypatch.setattr(module, "run", made.run)
     return made
 
