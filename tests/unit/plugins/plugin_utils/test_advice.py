@@ -166,7 +166,7 @@ SETTINGS = re.compile(
 
 def test_each_variable_of_a_playbook_is_for_one_run_or_a_setting() -> None:
     """Another playbook must not get a confirmation, a target or a member that was meant for this one."""
-    pattern = re.compile(r"\b(?:resilience_\w+)(?= \| default)|(?<=-e )resilience_\w+(?==)")
+    pattern = re.compile(r"\b(?<!groups\.)resilience_\w+(?= \| default)|(?<=-e )resilience_\w+(?==)")
     specified = set()
     for path in (TOP / "roles").glob("*/meta/argument_specs.yml"):
         specified |= set(yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"]["main"].get("options", {}))
