@@ -1,6 +1,6 @@
 # The soak: random faults and operations on a cluster in use, judged from outside. See tests/soak/README.md.
 
-# No round begins after this time.
+# No round begins after this time. The start of the lab does not count.
 HOURS ?= 1
 # The same seed gives the same rounds. A later run continues after the last recorded one.
 SEED ?= 1

@@ -46,9 +46,9 @@ exec /sbin/init
 """
 
 
-def fingerprint(top: Path, variables: t.Mapping[str, t.Any]) -> str:
+def fingerprint(top: Path, variables: t.Mapping[str, t.Any], paths: t.Sequence[str] = PRODUCT) -> str:
     """Return a hash of the lab's variables and the product's files, committed or not."""
-    listing = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", *PRODUCT]
+    listing = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", *paths]
     names = subprocess.run(listing, cwd=top, check=True, capture_output=True, text=True).stdout.split("\0")
     files = {name: hashlib.sha256((top / name).read_bytes()).hexdigest() for name in names if (top / name).is_file()}
     return hashlib.sha256(json.dumps([variables, files], sort_keys=True).encode()).hexdigest()[:12]

@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 import hashlib
+import typing as t
 from pathlib import Path
 
 import yaml
 from labs import FRESH, TOP, play
-from saved_lab import SavedLab
+from saved_lab import SavedLab, fingerprint
 
 SCHEMA = Path(__file__).with_suffix(".sql")
 VARIABLES, MOVE_IN = TOP / "extensions/molecule/vars/in_use.yml", TOP / "extensions/molecule/move_in.yml"
@@ -37,3 +38,11 @@ class LabInUse(SavedLab):
     def build(self) -> None:
         super().build()
         play(MOVE_IN, str(self._directory / "inventory.yml"), self.variables)
+
+
+class UnrepairedLab(LabInUse):
+    """Old faults in playbooks and modules share one copy, because each run brings those to the hosts."""
+
+    @classmethod
+    def of(cls, variables: dict[str, t.Any]) -> SavedLab:
+        return cls(variables, fingerprint(TOP, variables, ["roles"]))

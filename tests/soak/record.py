@@ -4,8 +4,8 @@
 """The record of all rounds, and the figures that follow from it.
 
 A row has: engine, seed, round, product (see :func:`product`), steps, counted (those that had an effect), passed
-(runs, by playbook), minutes (since its run began), findings. A round without a repair also has old_fault, and whether
-that fault was shown.
+(runs, by playbook), minutes (of its run's rounds so far), findings. A round without a repair also has old_fault, and
+whether that fault was shown.
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ import histories
 import record
 from clients import Tellers
 from histories import Step
-from in_use import LabInUse
+from in_use import LabInUse, UnrepairedLab
 from judge import Finding
 from lab_hosts import TOP, Lab, eventually
 from machines import Machines
@@ -34,12 +34,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--engine", choices=record.ENGINES, default="manual")
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time")
+    parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time of rounds")
     parser.add_argument("--steps", help="play these steps once, and record nothing")
     parser.add_argument("--shorten", action="store_true", help="find the fewest of these steps with the same finding")
     parser.add_argument("--without-repair", action="store_true", help="use a third lab, and end at the first finding")
     given = parser.parse_args()
-    saved = LabInUse.named("unrepaired" if given.without_repair else given.engine, given.engine)
+    kind, own = (UnrepairedLab, "unrepaired") if given.without_repair else (LabInUse, given.engine)
+    saved = kind.named(own, given.engine)
     if not given.steps:
         most = 1 if given.without_repair else math.inf
         return int(soak_for(given.hours, saved, given.engine, given.seed, most_findings=most) > 0)
@@ -54,22 +55,21 @@ def main() -> int:
 def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_findings: float) -> int:
     """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab."""
     product = record.product()
-    saved.ensure()
-    begin, failed = time.monotonic(), 0
+    minutes, failed = 0.0, 0
     number = sum((row["engine"], row["seed"]) == (engine, seed) for row in record.rows() if "old_fault" not in row)
-    end = begin + hours * 3600
-    while time.monotonic() < end and failed < most_findings:
+    while minutes < hours * 60 and failed < most_findings:
         with started(saved) as soak:
             found: list[Finding] = []
-            while not found and time.monotonic() < end:
+            while not found and minutes < hours * 60:
                 number += 1
-                steps = histories.drawn(seed, number)
+                steps, begin = histories.drawn(seed, number), time.monotonic()
                 found, done = played(soak, steps, f"{engine}-{seed}-{number}")
+                minutes += (time.monotonic() - begin) / 60
                 if record.product() != product:
                     raise SystemExit("The collection or the soak was edited during this round. Next: soak a clone.")
                 record.add({
                     "engine": engine, "seed": seed, "round": number, "product": product,
-                    "steps": histories.written(steps), "minutes": round((time.monotonic() - begin) / 60, 1),
+                    "steps": histories.written(steps), "minutes": round(minutes, 1),
                     "counted": done.counted, "passed": done.passed, "findings": [one._asdict() for one in found],
                 })  # fmt: skip
             failed += bool(found)
