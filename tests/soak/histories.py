@@ -16,8 +16,10 @@ import typing as t
 
 MEMBERS = ("primary", "near", "far")
 HOSTS = (*MEMBERS, "repository", "store", "observer")
-#: Clients that stay until the faults end, and the chance of each. An open transaction makes a switchover refuse.
-CLIENTS = {"migration": 0.8, "bulk_load": 0.6, "report": 0.8, "consumer": 0.8, "open_transaction": 0.25}
+#: Clients that stay until the faults end, and the chance of each.
+CLIENTS = {"migration": 0.8, "bulk_load": 0.6, "consumer": 0.8}
+#: The same for clients that can make a switchover refuse.
+BLOCKERS = {"report": 0.8, "open_transaction": 0.25}
 #: With their weights.
 OPERATIONS = {
     "switchover": 6, "restore": 4, "restore_table": 3, "failback": 3, "rejoin": 2, "backup": 2, "failover": 2,
@@ -76,16 +78,24 @@ def drawn(seed: int, number: int) -> list[Step]:
     ]
     own = random.Random(f"{seed}/{deck}/{place}")
     steps = [Step(0, "delay")] if own.random() < 0.25 else []
-    steps += [Step(0, "client", (name,)) for name, chance in CLIENTS.items() if own.random() < chance]
-    steps += [step for pile in piles for step in pile[place]]
+    steps += clients(own, CLIENTS) + [step for pile in piles for step in pile[place]]
     # The judge follows one restore in each round.
     surplus = [index for index, step in enumerate(steps) if step.verb == "restore"][1:]
     return [step for index, step in enumerate(steps) if index not in surplus]
 
 
+def clients(dice: random.Random, chances: t.Mapping[str, float]) -> list[Step]:
+    return [Step(0, "client", (name,)) for name, chance in chances.items() if dice.random() < chance]
+
+
 def planned_work(dice: random.Random) -> list[list[Step]]:
+    """A refused switchover tests little, so only one of the three meets the blockers."""
+    switchover = functools.partial(planned, dice, Step(0, "switchover"))
     other = planned(dice, operation(dice)[0], store_hangs=dice.random() < 0.2)
-    return [other, *(planned(dice, Step(0, "switchover"), store_hangs=hangs) for hangs in (False, True))]
+    return [
+        [*clients(dice, BLOCKERS), *other, *switchover(store_hangs=False)],
+        *([*switchover(store_hangs=hangs), *clients(dice, BLOCKERS)] for hangs in (False, True)),
+    ]
 
 
 def restores(dice: random.Random) -> list[list[Step]]:

@@ -14,11 +14,12 @@ def test_a_seed_gives_the_same_rounds_and_each_can_be_read_again() -> None:
     assert len(set(rounds)) > 490
 
 
-def test_each_deck_has_a_failover_two_switchovers_and_two_restores() -> None:
+def test_each_deck_has_a_failover_three_switchovers_and_two_restores() -> None:
     for seed in range(100):
         rounds = [[step.verb for step in drawn(seed, number + 1)] for number in range(ROUNDS)]
         assert sorted(verbs.count("restore") for verbs in rounds)[1:] == [1, 1]
-        assert sum(verbs.count("switchover") for verbs in rounds) >= 2
+        assert sum(verbs.count("switchover") for verbs in rounds) >= 3
+        assert sum("report" not in written(drawn(seed, n + 1)).partition("switchover")[0] for n in range(ROUNDS)) >= 2
         assert any("primary; failover; wait;" in written(drawn(seed, number + 1)) for number in range(ROUNDS))
 
 
