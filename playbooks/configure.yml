@@ -22,7 +22,9 @@
   tasks:
     - name: Read which password generation the hosts use
       fraiseql.resilience.shell_info:
-        cmd: grep -sPo '"resilience_password_generation":\s*"?\K\d+' /etc/fraiseql-resilience/layout.json || true
+        cmd: |
+          layout=/etc/fraiseql-resilience/layout.json
+          test ! -e $layout || grep -Po '"resilience_password_generation":\s*"?\K\d+' $layout || test $? = 1
       register: generation_used
 
     # The new files would name roles that do not exist, and the hosts would undo each try.

@@ -7,6 +7,17 @@
   vars:
     operation: restore_commit
 
+- name: Check that the restore has ended
+  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  tasks:
+    - name: Read the cluster's state from the observer
+      fraiseql.resilience.cluster_info:
+      register: cluster
+
+    - name: Check that the old data are not the only way back
+      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+
 - name: Remove old data that an earlier restore kept on the members
   hosts: "resilience_members_{{ resilience_cluster | default('') }}"
   gather_facts: false
