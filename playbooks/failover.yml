@@ -97,6 +97,7 @@
             cluster: "{{ cluster | combine({'receivers': []} if repository_away else {}) }}"
             held: "{{ held.results | default([]) }}"
             protection: "{{ protection }}"
+            receiver_region: "{{ hostvars[repository].resilience_region | string if cluster.receivers else omit }}"
             wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             lost: "{{ resilience_lost_primary | default(omit, true) }}"
             rpo_seconds: "{{ (resilience_objectives | default({})).rpo_seconds | default(300) }}"

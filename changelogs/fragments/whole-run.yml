@@ -31,3 +31,6 @@ security_fixes:
     rotate_repository_key - pg_receivewal keeps streaming if the inventory has new passwords, too. The rotation fails if it has stopped.
   - >-
     restore_commit - the old data of a restore that has not ended are no longer removed.
+  - >-
+    failover, restore - the last commits of a primary that waited for no standby are lost only with resilience_accept_loss, unless the
+    protection is async. A failover passed without a word if the primary was alone in its region. status warns about such a primary.

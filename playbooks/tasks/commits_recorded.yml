@@ -2,7 +2,7 @@
 # Included on the observer. A failover cannot ask the lost primary whether its commits waited for a standby, so it reads this record.
 # Needs: cluster, observers. May have: alone, the member that commits without a standby.
 #
-# Only a recovery lets a member commit alone, and it begins a new timeline. So an observer that missed it has an older number.
+# A recovery that lets a member commit alone begins a new timeline. So an observer that missed it has an older number.
 - name: commits_recorded | Record on the observers whether the primary commits without a standby
   fraiseql.resilience.owned_files:
     files:
@@ -10,7 +10,11 @@
       - "{{ {'dest': folder ~ '/unconfirmed'} | combine({'content': member | b64encode} if member else removed) }}"
   vars:
     folder: /var/lib/fraiseql-resilience
-    member: "{{ alone | default('') }}"
+    member: "{{ alone | default('') or never_waits | map(attribute='name') | first | default('') }}"
+    # Its region has no synchronous standby, or its protection is async.
+    never_waits: >-
+      {{ cluster.members | selectattr('name', '==', cluster.primary) | rejectattr('synchronous_standby_names') | rejectattr('unconfirmed')
+         if cluster.engine == 'manual' else [] }}
     removed: {state: absent}
   delegate_to: "{{ item }}"
   loop: "{{ observers }}"

@@ -64,7 +64,8 @@
 
 - name: restore_promised | Check that the restore loses nothing that its plan does not name
   fraiseql.resilience.restore_promise_info:
-    cluster: "{{ cluster }}"
+    # With the protection async, the inventory has accepted the loss of commits that waited for no standby.
+    cluster: "{{ cluster | combine({'unconfirmed': none} if hostvars[restore.member].resilience_protection | default('') == 'async' else {}) }}"
     restore: "{{ restore }}"
     window: "{{ window | default({}) }}"
     received: "{{ receivable }}"

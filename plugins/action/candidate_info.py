@@ -37,26 +37,33 @@ class ActionModule(ActionBase):
                 "rpo_seconds": {"type": "float"},
                 "accept_loss": {"type": "str"},
                 "lost_region": {"type": "str"},
+                "receiver_region": {"type": "str"},
                 "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
             }
         )
-        serving = Serving(given["serving"])
         try:
-            if given["operation"] == "switchover":
-                plan = candidate_rules.switchover(
-                    given["cluster"], given["wanted"], given["region"], serving, given["accept_lacking"]
-                )
-            else:
-                given["cluster"] = candidate_rules.with_held_wal(given["cluster"], given["held"])
-                loss = {key: given.get(key) for key in ("rpo_seconds", "accept_loss", "lost_region")}
-                plan = candidate_rules.failover(
-                    given["cluster"], given["wanted"], given["lost"], serving=serving, **loss
-                )
-                if not loss["accept_loss"]:
-                    commit_rules.demand_confirmers(given["cluster"], plan.as_dict(), given["protection"])
+            return {"switchover": _switchover, "failover": _failover}[given["operation"]](given)
         except ResilienceError as error:
             return advice.failure(error, task_vars or {})
-        result = {"changed": False, "msg": str(plan), **plan.as_dict()}
-        if given["operation"] == "failover":
-            return commit_rules.in_failover(given["cluster"], result, given["protection"])
-        return result
+
+
+def _switchover(given: dict[str, t.Any]) -> dict[str, t.Any]:
+    choice = (given["wanted"], given["region"], Serving(given["serving"]), given["accept_lacking"])
+    return _result(candidate_rules.switchover(given["cluster"], *choice))
+
+
+def _failover(given: dict[str, t.Any]) -> dict[str, t.Any]:
+    cluster, protection = candidate_rules.with_held_wal(given["cluster"], given["held"]), given["protection"]
+    loss = {key: given.get(key) for key in ("rpo_seconds", "accept_loss", "lost_region")}
+    plan = candidate_rules.failover(cluster, given["wanted"], given["lost"], serving=Serving(given["serving"]), **loss)
+    # With the protection async, the inventory has accepted this loss.
+    old = plan.old_primary if protection != "async" else None
+    if old and (why := commit_rules.why_alone(cluster, old, given["receiver_region"])):
+        plan = candidate_rules.of_lone_primary(plan, cluster, why, loss["accept_loss"])
+    if not loss["accept_loss"]:
+        commit_rules.demand_confirmers(cluster, plan.as_dict(), protection)
+    return commit_rules.in_failover(cluster, _result(plan), protection)
+
+
+def _result(plan: candidate_rules.Plan) -> dict[str, t.Any]:
+    return {"changed": False, "msg": str(plan), **plan.as_dict()}

@@ -60,13 +60,17 @@ options:
     type: float
   accept_loss:
     description: >-
-      The reason to accept a loss of more than O(rpo_seconds), or of the WAL of a silent synchronous standby.
+      The reason to accept a loss of more than O(rpo_seconds), of the WAL of a silent synchronous standby, or of the
+      last commits of a primary that waited for no standby.
     type: str
   lost_region:
     description:
       - The region that is completely lost, for O(operation=failover). The module fails if a member in this region
         answers.
       - Transactions that only this region received are lost, so O(accept_loss) is required.
+    type: str
+  receiver_region:
+    description: The region in which pg_receivewal runs, if the cluster has it, for O(operation=failover).
     type: str
   protection:
     description: The cluster's C(resilience_protection), for O(operation=failover).
@@ -100,6 +104,11 @@ old_primary:
   returned: success
   type: str
   sample: pg-a1
+alone:
+  description: Why commits on the lost primary waited for no standby. Empty if they did, or if that is unknown.
+  returned: success
+  type: str
+  sample: region b has no other member and no pg_receivewal
 lost:
   description:
     - The members to fence. If C(ssh_answers) is true, PostgreSQL can be stopped on the host itself.

@@ -190,7 +190,8 @@ def test_no_quorum_fences_a_primary_that_may_commit_alone(fresh_lab: Lab, tmp_pa
     with lab.frozen(primary):
         assert "none of them can still confirm it" in lab.play(*asked).said
         lab.said("observer", f"echo {primary} >{RECORD}")
-        played = lab.play(*asked)
+        assert "waited for no standby" in lab.play(*asked).said
+        played = lab.play(*asked, accept_loss="tested")
         lab.said("observer", f"rm {RECORD}")
     assert played.rc != 0 and f"{primary} is not fenced" in played.said, played.said
 

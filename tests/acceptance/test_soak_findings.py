@@ -114,6 +114,44 @@ def test_the_runbook_for_a_crash_does_not_stop_a_primary_that_has_come_back(fres
     assert machines.primary() == "pg-a1"
 
 
+def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_region(
+    fresh_lab: Lab, tmp_path: Path
+) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    moved = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-b1")
+    assert moved.rc == 0, moved.said
+    assert "commits on pg-b1 wait for no standby" in lab.play("status", tmp_path, confirm=None).said
+    assert "the failover of this drill would refuse" in lab.play("drill", tmp_path, scenario="primary_crash").said
+    machines.cut("pg-b1")
+    lab.sql("pg-b1", "CREATE TABLE later AS SELECT 1")
+    on_call = OnCall(machines, tmp_path, print)
+    asked = on_call.run(on_call.command("failover", lost_primary="pg-b1"))
+    assert "resilience_accept_loss" in asked.advised, asked
+    assert machines.primary() == "pg-b1"
+    assert on_call.run(asked.advised).passed
+    machines.end_faults()
+    follow_the_advice(lab, tmp_path)
+    assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
+
+
+def test_failover_and_restore_ask_after_a_switch_to_async_that_the_inventory_lacks(
+    fresh_lab: Lab, tmp_path: Path
+) -> None:
+    lab, record = fresh_lab, "cat /var/lib/fraiseql-resilience/unconfirmed || true"
+    switched = lab.play("site", tmp_path, seconds=3 * SECONDS, protection="async", site_trial=False)
+    assert switched.rc == 0, switched.said
+    assert lab.said("observer", record) == "pg-a1"
+    Machines(lab).power_off("pg-a1")
+    assert "waited for no standby" in lab.play("failover", tmp_path, "--check").said
+    Machines(lab).on_disk("pg-a1", f"find {DATA} -mindepth 1 -delete")
+    Machines(lab).on("pg-a1")
+    assert eventually(lambda: lab.answers("pg-a1"), seconds=SECONDS)
+    assert "waited for no standby" in lab.play("restore", tmp_path, "--check").said
+    moved = lab.play("failover", tmp_path, seconds=SECONDS, accept_loss="tested")
+    assert moved.rc == 0, moved.said
+    assert lab.said("observer", record) == "pg-a2"
+
+
 def put_back_old_data(lab: Lab) -> None:
     """Leave pg-a1 stopped, with data from before the table ``later``."""
     stop = f"systemctl stop {UNIT}"
@@ -293,6 +331,7 @@ def kill_restore(lab: Lab, folder: Path, until: str) -> None:
 def test_the_advice_leads_back_to_the_target_of_a_killed_restore(fresh_lab: Lab, tmp_path: Path, moment: str) -> None:
     lab = fresh_lab
     kill_restore(lab, tmp_path, until=f"grep -qs restore_target {FENCED} && {moment}")
+    assert "A restore has stopped the members" in lab.play("restore_commit", tmp_path).said
     follow_the_advice(lab, tmp_path)
     assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
 

@@ -82,19 +82,23 @@ def stuck(cluster: Facts) -> bool:
     return names == quorum_rules.ANY_STANDBY and all(one["region"] != primary["region"] for one in others)
 
 
-def may_commit_alone(cluster: Facts, name: str, timeline: int) -> bool:
-    """Whether the lost primary ``name`` may have been allowed to commit without a synchronous standby.
+def why_alone(cluster: Facts, name: str, receiver_region: str | None) -> str:
+    """Why commits on the lost primary ``name`` have waited for no standby. Empty if nothing shows that.
 
-    The playbooks record this on the observers, for each timeline that a recovery can have begun. A person, or the
-    playbook site with another resilience_protection, leaves no record, but changes the standbys, too.
+    The playbooks record this on the observers. A person leaves no record, but changes the standbys, too.
+
+    :param receiver_region: where pg_receivewal runs; None if it does not.
     """
-    region = next(one["region"] for one in cluster["members"] if one["name"] == name)
-    if cluster["unconfirmed"] == name or timeline not in (1, cluster["confirmed_timeline"]):
-        return True
-    return any(
-        one["weakened"] or (one["region"] == region and not one["synchronous_standby_names"] and not one["unconfirmed"])
-        for one in _standbys(cluster)
-    )
+    regions = {one["name"]: str(one["region"]) for one in cluster["members"]}
+    if (region := regions.pop(name)) not in (*regions.values(), receiver_region):
+        return f"region {region} has no other member and no pg_receivewal"
+    if cluster["unconfirmed"] == name:
+        return "its synchronous_standby_names was empty during the last playbook"
+    for one in _standbys(cluster):
+        waits = regions.get(one["name"]) != region or one["synchronous_standby_names"] or one["unconfirmed"]
+        if one["weakened"] or not waits:
+            return f"the settings of {one['name']} switch the wait off"
+    return ""
 
 
 def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
@@ -119,7 +123,9 @@ def demand_confirmers(cluster: Facts, plan: Facts, protection: str) -> None:
 def in_failover(cluster: Facts, plan: Facts, protection: str) -> dict[str, t.Any]:
     """The plan of a failover, with what commits waited for on the lost members, and will wait for on the candidate."""
     outlook = after_promotion(cluster, plan["candidate"]).under(protection)
-    lost = [{**one, "unconfirmed": may_commit_alone(cluster, one["name"], plan["timeline"])} for one in plan["lost"]]
+    # Each timeline that a recovery can have begun has a record, unless this observer has missed it.
+    unrecorded = plan["timeline"] not in (1, cluster["confirmed_timeline"])
+    lost = [{**one, "unconfirmed": unrecorded or bool(plan["alone"])} for one in plan["lost"]]
     risks = [
         f"commits on {one['name']} may not have waited for a standby, so {outlook.member} may lack acknowledged commits"
         for one in lost

@@ -155,7 +155,7 @@ def judge(
         "verifications": [verification_line(one, now) for one in (forecast or {}).get("verified", [])],
         "forecasts": forecast_lines(forecast),
         "forecast_errors": {name: one for name, one in (forecast or {}).get("errors", {}).items() if name != "tests"},
-        "warnings": list((forecast or {}).get("warnings_told", [])),
+        "warnings": [*commit_warnings(cluster, protection), *(forecast or {}).get("warnings_told", [])],
         "objectives": dict(objectives),
     }
 
@@ -183,6 +183,14 @@ def failover_lines(cluster: Facts | None, protection: str) -> list[dict[str, str
     """Return what commits would wait for after a failover, for each likely new primary."""
     found = [commit_rules.Outlook(*one).under(protection) for one in (cluster or {}).get("after_failover", {}).items()]
     return [{**one._asdict(), "detail": str(one)} for one in found]
+
+
+def commit_warnings(cluster: Facts | None, protection: str) -> t.Iterator[dict[str, str]]:
+    """Report a primary that is alone in its region. That is no hazard, because no playbook could repair it there."""
+    for one in (cluster or {}).get("members", []):
+        if one["standing"] == "primary" and protection != "async" and one.get("synchronous_standby_names") == "":
+            detail = f"commits on {one['name']} wait for no standby, so a failover would lose the last of them"
+            yield {"code": "commits_asynchronous", "detail": detail}
 
 
 def member_line(member: Facts) -> dict[str, t.Any]:

@@ -42,6 +42,7 @@ class Plan:
         a lost region. Then ``old_primary`` is None, because no other member knows for sure which of them was primary.
     ``slots_lost``: the logical slots that the candidate lacks, in words; empty if it lacks none.
     ``notes``: what else the new primary will not have, in words.
+    ``alone``: why the old primary's commits waited for no standby; empty if they did, or if that is unknown.
     ``absent``: each member and pg_receivewal that does not follow the primary before a switchover.
     """
 
@@ -58,6 +59,7 @@ class Plan:
     lag_bytes: int | None = None
     slots_lost: str = ""
     notes: list[str] = field(default_factory=list)
+    alone: str = ""
     absent: list[str] = field(default_factory=list)
 
     def as_dict(self) -> dict[str, t.Any]:
@@ -80,11 +82,12 @@ class Plan:
         if self.lag_bytes is not None:
             return f"{who}; it is {self.lag_bytes} bytes of WAL behind, and receives them before it takes over"
         held = f"{who}; it holds WAL up to {self.candidate_lsn} on timeline {self.timeline}"
-        if self.lost_region is not None:
-            return f"{held}; transactions committed after {_newest(self.loses_seconds)} are lost"
+        unbounded = self.lost_region is not None or self.alone
+        if unbounded:
+            held += f"; transactions committed after {_newest(self.loses_seconds)} are lost"
         if not self.loses_bytes:
-            return f"{held}, and no other standby is known to hold more"
-        worth = "" if self.loses_seconds is None else f" (transactions of {self.loses_seconds:.0f} s)"
+            return held if unbounded else f"{held}, and no other standby is known to hold more"
+        worth = "" if unbounded or self.loses_seconds is None else f" (transactions of {self.loses_seconds:.0f} s)"
         return f"{held}; {self.held_by} has {self.loses_bytes} bytes more{worth}, to be copied from there if possible"
 
 
@@ -261,6 +264,22 @@ def failover(
     return plan
 
 
+def of_lone_primary(plan: Plan, cluster: t.Mapping[str, t.Any], why: str, accept_loss: str | None) -> Plan:
+    """The plan for a lost primary whose commits waited for no standby. Only it knows which ones it had acknowledged.
+
+    :raises RefusedError: the loss is not accepted.
+    """
+    plan = replace(plan, alone=why, loses_seconds=_age(_named(_members(cluster), plan.candidate)))
+    if not accept_loss:
+        raise _loss_refused(
+            plan,
+            f"commits on {plan.old_primary} waited for no standby, because {why}. So a failover",
+            instead=f"bring {plan.old_primary} back, but never unmask its unit; if it does not return in time",
+            reason=f"{plan.old_primary} does not answer",
+        )
+    return plan
+
+
 def with_held_wal(cluster: t.Mapping[str, t.Any], held: t.Iterable[Seen]) -> dict[str, t.Any]:
     """The cluster, corrected by the WAL on the members' disks.
 
@@ -344,8 +363,8 @@ def _with_loss(plan: Plan, others: list[Seen]) -> Plan:
     behind = lsn_number(most["written_lsn"]) - lsn_number(plan.candidate_lsn)
     if behind <= 0:
         return plan
-    own, newest = _named(others, plan.candidate).get("replay_age_seconds"), most.get("replay_age_seconds")
-    seconds = None if own is None or newest is None else max(0.0, float(own) - float(newest))
+    own, newest = _age(_named(others, plan.candidate)), _age(most)
+    seconds = None if own is None or newest is None else max(0.0, own - newest)
     return replace(plan, loses_bytes=behind, loses_seconds=seconds, held_by=most["name"])
 
 
@@ -358,19 +377,30 @@ def _unread(plan: Plan, others: list[Seen]) -> t.Iterator[str]:
 
 def _without_region(plan: Plan, region: str, others: list[Seen], accept_loss: str | None) -> Plan:
     """The plan for a lost region. Only that region knows which transactions it had acknowledged."""
-    age = _named(others, plan.candidate).get("replay_age_seconds")
-    plan = replace(plan, old_primary=None, lost_region=region, loses_seconds=None if age is None else float(age))
+    plan = replace(plan, old_primary=None, lost_region=region, loses_seconds=_age(_named(others, plan.candidate)))
     if not accept_loss:
-        newest_transaction = _newest(plan.loses_seconds).rstrip(",")
-        raise RefusedError(
-            f"a failover without region {region} loses the transactions that were committed there after"
-            f" {newest_transaction}",
-            given=f"{plan.candidate} would be promoted, and has WAL up to {plan.candidate_lsn}",
-            next_step=f"wait for region {region}; if it does not return in time, accept the loss with"
-            " -e resilience_accept_loss=<reason>",
-            next_variables={"resilience_accept_loss": f"region {region} does not answer"},
+        raise _loss_refused(
+            plan,
+            f"a failover without region {region}",
+            instead=f"wait for region {region}; if it does not return in time",
+            reason=f"region {region} does not answer",
         )
     return plan
+
+
+def _loss_refused(plan: Plan, subject: str, *, instead: str, reason: str) -> RefusedError:
+    return RefusedError(
+        f"{subject} loses the transactions that were committed there after {_newest(plan.loses_seconds).rstrip(',')}",
+        given=f"{plan.candidate} would be promoted, and has WAL up to {plan.candidate_lsn}",
+        next_step=f"{instead}, accept the loss with -e resilience_accept_loss=<reason>",
+        next_variables={"resilience_accept_loss": reason},
+    )
+
+
+def _age(member: Seen) -> float | None:
+    """Seconds since the newest transaction that the member has replayed."""
+    age = member.get("replay_age_seconds")
+    return None if age is None else float(age)
 
 
 def _newest(age_seconds: float | None) -> str:

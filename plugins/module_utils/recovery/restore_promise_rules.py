@@ -96,10 +96,17 @@ def _demand_newest(before: Before) -> None:
             next_step="repair the repository host, or accept the loss with -e resilience_accept_loss=<reason>",
             next_variables={"resilience_accept_loss": "the repository host does not answer"},
         )
+    asked = [one for one in before.held if not one.get("skipped")]
+    alone = None if before.cluster["primary"] else before.cluster.get("unconfirmed")
+    if alone and not any(one["item"] == alone and one.get("timeline") for one in asked):
+        raise RefusedError(
+            f"a restore could lose commits: those on {alone} waited for no standby, and its WAL cannot be read",
+            next_step=f"bring {alone} back, or accept the loss with -e resilience_accept_loss=<reason>",
+            next_variables={"resilience_accept_loss": f"the WAL of {alone} is lost"},
+        )
     if not before.window:
         return
     timeline = before.window["target"]["timeline"]
-    asked = [one for one in before.held if not one.get("skipped")]
     if unread := {one["item"]: one.get("doubt") for one in asked if "commits" not in one or one.get("doubt")}:
         doubts = "".join(f". {name}: {doubt}" for name, doubt in unread.items() if doubt)
         raise RefusedError(

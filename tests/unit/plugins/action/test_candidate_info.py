@@ -36,10 +36,10 @@ def decide(
 ) -> dict[str, t.Any]:
     primaries = [one["name"] for one in members if one["standing"] == "primary"]
     cluster = {"members": list(members), "primary": primaries[0] if len(primaries) == 1 else None}
-    cluster |= {"patroni": None, "receivers": [], "unconfirmed": None, "confirmed_timeline": 3}
+    cluster |= {"patroni": None, "receivers": [], "unconfirmed": more.pop("recorded", None), "confirmed_timeline": 3}
     given = {"operation": operation, "cluster": cluster, "wanted": None, "region": None, "lost": None}
     given["protection"] = "sync"
-    given |= {"serving": [], "held": [], "accept_lacking": None, **more}
+    given |= {"serving": [], "held": [], "accept_lacking": None, "receiver_region": None, **more}
     monkeypatch.setattr(ActionModule, "validate_argument_spec", lambda _self, _spec: (None, given))
     task = types.SimpleNamespace(async_val=0, check_mode=False)
     nothing: t.Any = None
@@ -91,6 +91,33 @@ def test_only_a_person_gives_up_a_silent_synchronous_standby(
     silent = [member(name, "unseen", written_lsn=None) for name in ("pg-a1", "pg-a2")]
     result = decide(monkeypatch, "failover", *silent, *others, lost="pg-a1", **more)
     assert (result.get("failed", False), "pg-a2 may hold acknowledged rows" in result["msg"]) == (refused, refused)
+
+
+@pytest.mark.parametrize(
+    ("lost", "more", "alone"),
+    [
+        ("pg-b1", {}, True),
+        ("pg-b1", {"protection": "sync_strict"}, True),
+        ("pg-b1", {"receiver_region": "a"}, True),
+        ("pg-b1", {"receiver_region": "b"}, False),
+        ("pg-b1", {"protection": "async"}, False),
+        ("pg-a1", {}, False),
+        ("pg-a1", {"recorded": "pg-a1"}, True),
+        ("pg-a1", {"recorded": "pg-a2"}, False),
+    ],
+)
+def test_only_a_person_gives_up_commits_that_waited_for_no_standby(
+    monkeypatch: pytest.MonkeyPatch, lost: str, more: dict[str, str], alone: bool
+) -> None:
+    members = [
+        member(name, "unseen" if name == lost else "standby", replay_age_seconds=20)
+        for name in ("pg-a1", "pg-a2", "pg-b1")
+    ]
+    asked = decide(monkeypatch, "failover", *members, **more)
+    accepted = decide(monkeypatch, "failover", *members, accept_loss="no time", **more)
+    assert (asked.get("failed", False), "failed" in accepted) == (alone, False)
+    assert ["20 s ago" in one["msg"] for one in (asked, accepted)] == [alone, alone]
+    assert not alone or any("may lack acknowledged commits" in one for one in accepted["not_tested"])
 
 
 def test_the_wal_of_a_restarted_standby_ends_where_its_disk_says(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -30,10 +30,10 @@ def cluster(*members: Seen, **more: t.Any) -> Seen:
     return {"members": members, "primary": primary, "receivers": [], "patroni": None, **recorded, **more}
 
 
-def plan(candidate: str) -> Seen:
+def plan(candidate: str, alone: str = "") -> Seen:
     return {
         "candidate": candidate, "candidate_lsn": "0/100", "timeline": 2, "lost": [{"name": "pg-a1"}], "msg": "",
-        "not_tested": [], "old_primary": "pg-a1",
+        "not_tested": [], "old_primary": "pg-a1", "alone": alone,
     }  # fmt: skip
 
 
@@ -87,7 +87,8 @@ def test_the_status_shows_the_standbys_that_a_failover_prefers() -> None:
     ],
 )
 def test_a_primary_that_may_commit_alone_is_known(seen: Seen, alone: bool) -> None:
-    planned = commit_rules.in_failover(seen, plan(seen["members"][1]["name"]), "sync")
+    why = commit_rules.why_alone(seen, "pg-a1", receiver_region="a")
+    planned = commit_rules.in_failover(seen, plan(seen["members"][1]["name"], why), "sync")
     assert planned["lost"] == [{"name": "pg-a1", "unconfirmed": alone}]
     assert ("may lack acknowledged commits" in planned["msg"]) is alone
 

@@ -52,6 +52,15 @@ def test_a_member_with_newer_commits_is_not_replaced(disk: dict[str, t.Any], sai
         rules.promise(changed(held=[{"item": "pg-a2", **disk}]))
 
 
+@pytest.mark.parametrize("held", [[], [{"item": "pg-b1", "skipped": True}], [{"item": "pg-b1", "commits": 0}]])
+def test_only_a_person_gives_up_the_wal_of_a_primary_that_waited_for_no_standby(held: list[dict[str, t.Any]]) -> None:
+    alone = {"cluster": {**BEFORE.cluster, "unconfirmed": "pg-b1"}}
+    with pytest.raises(RefusedError, match="on pg-b1 waited for no standby"):
+        rules.promise(changed(**alone, held=held))
+    assert rules.promise(changed(**alone, held=held, accept_loss="fire"))
+    assert rules.promise(changed(**alone, held=[{"item": "pg-b1", "timeline": 2, "commits": 0}]))
+
+
 def test_a_chosen_timeline_gives_up_only_the_others() -> None:
     chosen = NEWEST | {"timeline": 2}
     assert rules.promise(changed(restore=chosen, held=[{"item": "pg-a2", "timeline": 3, "commits": 5}]))
