@@ -13,6 +13,9 @@
   vars:
     everything: "{{ resilience_drill_lost | default('members') == 'everything' }}"
   tasks:
+    - name: Check that the recovery would need no accepted loss
+      ansible.builtin.include_tasks: ../tasks/commits_wait.yml
+
     - name: Archive a test table
       when: everything
       block:

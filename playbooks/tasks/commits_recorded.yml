@@ -20,5 +20,5 @@
   loop: "{{ observers }}"
   ignore_unreachable: "{{ item != inventory_hostname }}"
   register: commits_record
-  # An older record only prevents a fence by quorum, so a full disk must not stop a recovery here.
-  failed_when: commits_record is failed and member | length > 0
+  # A full disk must not stop a recovery here, unless the run itself has let a member commit alone.
+  failed_when: commits_record is failed and alone | default('') | length > 0

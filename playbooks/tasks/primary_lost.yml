@@ -1,14 +1,9 @@
 ---
 # Included on the observer. Injects a fault into the primary, and waits until the observer detects it. Needs: cluster, fault (host_lost,
 # postmaster_killed, unresponsive, region_lost), detail. Registers: detected.
-- name: primary_lost | Check that a failover could go on without an accepted loss
-  fraiseql.resilience.require:
-    that: waits or cluster.engine == 'patroni' or fault == 'region_lost' or hostvars[cluster.primary].resilience_protection | default('') == 'async'
-    message: Commits on {{ cluster.primary }} wait for no standby, so the failover of this drill would refuse
-    next_step: move the primary to a region that has a synchronous standby
-    next_playbook: failback
-  vars:
-    waits: "{{ (cluster.members | selectattr('name', '==', cluster.primary) | first).synchronous_standby_names | length > 0 }}"
+- name: primary_lost | Check that the recovery would need no accepted loss
+  ansible.builtin.include_tasks: commits_wait.yml
+  when: fault != 'region_lost'
 
 - name: primary_lost | Record the time of the primary's fault
   fraiseql.resilience.rto_timer:

@@ -121,7 +121,7 @@ def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_regio
     moved = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-b1")
     assert moved.rc == 0, moved.said
     assert "commits on pg-b1 wait for no standby" in lab.play("status", tmp_path, confirm=None).said
-    assert "the failover of this drill would refuse" in lab.play("drill", tmp_path, scenario="primary_crash").said
+    assert "the recovery of this drill would refuse" in lab.play("drill", tmp_path, scenario="primary_crash").said
     machines.cut("pg-b1")
     lab.sql("pg-b1", "CREATE TABLE later AS SELECT 1")
     on_call = OnCall(machines, tmp_path, print)
@@ -150,6 +150,13 @@ def test_failover_and_restore_ask_after_a_switch_to_async_that_the_inventory_lac
     moved = lab.play("failover", tmp_path, seconds=SECONDS, accept_loss="tested")
     assert moved.rc == 0, moved.said
     assert lab.said("observer", record) == "pg-a2"
+
+
+def test_configure_records_a_new_protection(fresh_lab: Lab, tmp_path: Path) -> None:
+    for protection, recorded in (("async", True), ("sync", False)):
+        configured = fresh_lab.play("configure", tmp_path, seconds=3 * SECONDS, protection=protection)
+        assert configured.rc == 0, configured.said
+        assert fresh_lab.on("observer").file("/var/lib/fraiseql-resilience/unconfirmed").exists == recorded
 
 
 def put_back_old_data(lab: Lab) -> None:

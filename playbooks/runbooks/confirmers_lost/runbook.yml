@@ -122,7 +122,7 @@ steps:
     title: Switch synchronous replication off until a standby returns
     text: >-
       Later, set resilience_protection back and run the playbook site again. By hand, do the same on each standby that answers. Once a synchronous
-      standby is back, use ALTER SYSTEM RESET synchronous_standby_names and pg_reload_conf() on all of them.
+      standby is back, use ALTER SYSTEM RESET synchronous_standby_names and pg_reload_conf() on all of them. Then run the playbook rejoin.
     phase: recovery
     seconds: 900
     destructive: data_loss
