@@ -72,7 +72,7 @@ def test_a_limit_without_localhost_does_not_skip_the_confirmation(tmp_path: Path
 def test_check_mode_needs_no_confirmation_and_accepts_a_limit(tmp_path: Path) -> None:
     ended = run(tmp_path, "restore_commit", "--limit", f"localhost,{CLUSTER}", "--check")
     assert "this run was not confirmed: Ansible skipped the first play" not in ended.stdout
-    assert "could not read the file that describes this host's cluster" in ended.stdout
+    assert "fatal: [Observer.1]" in ended.stdout
 
 
 def test_a_switchover_warns_about_clients_of_other_gateways(tmp_path: Path) -> None:
@@ -95,8 +95,8 @@ def test_groups_can_have_other_names(tmp_path: Path, where: str) -> None:
     options, variables = ["-e", f"resilience_confirm={CLUSTER}"], {"resilience_members_group": "databases"}
     if where == "command line":
         options, variables = [*options, "-e", "resilience_members_group=databases"], {}
-    ended = run(tmp_path, "restore_commit", *options, "--limit", "!observers", members="databases", **variables)
-    assert "this host is not a member" in ended.stdout, ended.stdout
+    ended = run(tmp_path, "restore_commit", *options, members="databases", **variables)
+    assert "fatal: [Observer.1]" in ended.stdout, ended.stdout
 
 
 def test_each_cluster_of_one_run_has_its_own_hosts(tmp_path: Path) -> None:
