@@ -123,7 +123,7 @@ def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_regio
     assert "commits on pg-b1 wait for no standby" in lab.play("status", tmp_path, confirm=None).said
     assert "the recovery of this drill would refuse" in lab.play("drill", tmp_path, scenario="primary_crash").said
     machines.cut("pg-b1")
-    lab.sql("pg-b1", "CREATE TABLE later AS SELECT 1")
+    assert machines.sql("pg-b1", "CREATE TABLE later AS SELECT 1") == ""
     on_call = OnCall(machines, tmp_path, print)
     asked = on_call.run(on_call.command("failover", lost_primary="pg-b1"))
     assert "resilience_accept_loss" in asked.advised, asked
