@@ -59,7 +59,7 @@
           if [ -e /var/lib/fraiseql-resilience/incomplete ] || grep -qs '"state": "stopped"' /var/lib/fraiseql-resilience/demotion.json;
           then echo incomplete; fi
       delegate_to: "{{ item.name }}"
-      loop: "{{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('ssh_answers') }}"
+      loop: "{{ cluster.members | default([]) | rejectattr('name', '==', cluster.primary | default(none)) | selectattr('ssh_answers') }}"
       loop_control:
         label: "{{ item.name }}"
       ignore_unreachable: true
@@ -222,7 +222,7 @@
         state: present
         refill_from: "{{ used | difference([item]) | first | default(omit) }}"
         refill: true
-      delegate_to: "{{ cluster.primary }}"
+      delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
       vars:
         used: >-
           {{ repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])

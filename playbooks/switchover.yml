@@ -82,7 +82,7 @@
           fraiseql.resilience.demotion:
             state: disarmed
           # Ansible needs the name of a host even if it skips the task.
-          delegate_to: "{{ cluster.primary or inventory_hostname }}"
+          delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
           when: cluster.primary is not none and not ansible_check_mode
 
         - name: Choose the member to promote
