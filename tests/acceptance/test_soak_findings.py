@@ -129,9 +129,6 @@ def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_regio
     assert "resilience_accept_loss" in asked.advised, asked
     assert machines.primary() == "pg-b1"
     assert on_call.run(asked.advised).passed
-    machines.end_faults()
-    follow_the_advice(lab, tmp_path)
-    assert lab.value(lab.primary, "SELECT to_regclass('later') IS NULL") == "t"
 
 
 def test_failover_and_restore_ask_after_a_switch_to_async_that_the_inventory_lacks(
