@@ -134,7 +134,7 @@ def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_regio
 def test_failover_and_restore_ask_after_a_switch_to_async_that_the_inventory_lacks(
     fresh_lab: Lab, tmp_path: Path
 ) -> None:
-    lab, record = fresh_lab, "cat /var/lib/fraiseql-resilience/unconfirmed || true"
+    lab, record = fresh_lab, "cat /var/lib/fraiseql-resilience/unconfirmed"
     switched = lab.play("site", tmp_path, seconds=3 * SECONDS, protection="async", site_trial=False)
     assert switched.rc == 0, switched.said
     assert lab.said("observer", record) == "pg-a1"
