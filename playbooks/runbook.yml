@@ -52,5 +52,7 @@
       fraiseql.resilience.require:
         that: told.verdict == 'passed'
         message: "{{ told.msg }}"
+        next_step: "{{ 'run the playbook of the failed step by itself. It says how to go on' if told.failed_playbook | default(none) else omit }}"
+        next_playbook: "{{ told.failed_playbook | default(omit, true) }}"
         changed: true
       when: told.verdict is defined

@@ -36,3 +36,5 @@ security_fixes:
     protection is async. A failover passed without a word if the primary was alone in its region. status warns about such a primary.
   - >-
     configure - a change that needs no switchover no longer ends with an error. Nor does the runbook split_brain in check mode, at its rejoin.
+  - >-
+    runbook - a run that ends because its failover refused prints the command of that playbook. It printed no command.

@@ -161,6 +161,7 @@ class _Work:
                 self._ask(came)
                 words = f"{self._what.root} needs a person at step {came} Evidence so far: {path}"
                 return {**answer, "verdict": "unknown", "end": None, "waits_for": asked, "msg": words}
+            answer["failed_playbook"] = walk.failed_playbook(self._what.books, self._what.root, kept.history().done)
             sealed = self._sealed(kept, came)
         end = {"step": came.where, "title": came.reason, "verdict": came.verdict}
         words = (

@@ -178,6 +178,11 @@ end:
   description: The end of the runbook, with C(step), C(title) and C(verdict). None if the run stopped for a person.
   returned: O(state=checked), O(state=run)
   type: dict
+failed_playbook:
+  description: The playbook of the last step, if that action failed and takes only the cluster's name. Otherwise none.
+  returned: O(state=run), if the runbook ended
+  type: str
+  sample: failover
 waits_for:
   description:
     - The question to a person, with C(step), C(key) and the C(possible) answers with their meaning. None if the runbook

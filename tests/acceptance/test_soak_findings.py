@@ -129,6 +129,25 @@ def test_a_failover_asks_before_it_loses_commits_of_a_primary_alone_in_its_regio
     assert "resilience_accept_loss" in asked.advised, asked
     assert machines.primary() == "pg-b1"
     assert on_call.run(asked.advised).passed
+    machines.heal("pg-b1")
+    machines.boot_all()
+    follow_the_advice(lab, tmp_path)
+    assert machines.primary() != "pg-b1"
+
+
+def test_the_advice_leads_to_the_loss_of_a_lone_primary_that_is_gone_for_good(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    moved = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-b1")
+    assert moved.rc == 0, moved.said
+    machines.power_off("pg-b1")
+    machines.on_disk("pg-b1", f"find {DATA} -mindepth 1 -delete")
+    machines.on("pg-b1")
+    assert eventually(lambda: lab.answers("pg-b1"), seconds=SECONDS)
+    on_call = OnCall(machines, tmp_path, print)
+    on_call.faults_ended = True
+    assert on_call.recover() == []
+    assert machines.primary() in ("pg-a1", "pg-a2")
+    assert any(run.playbook == "failover" and run.passed and run.kept_until for run in on_call.runs)
 
 
 def test_failover_and_restore_ask_after_a_switch_to_async_that_the_inventory_lacks(

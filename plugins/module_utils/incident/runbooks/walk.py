@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook, Step
+from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import OWN, Runbook, Step
 
 #: Verdict of a nested runbook, as the outcome of the step that started it.
 OUTCOME_OF: t.Final = {"passed": "success", "failed": "failure", "unknown": "unknown"}
@@ -136,6 +136,19 @@ def standing(books: Books, root: str, done: Sequence[Done]) -> Standing:
         walk.take(one)
     frame = walk.frames[-1]
     return Standing(walk.where, frame.book, frame.step, frame.known, *(walk.ended or ()))
+
+
+def failed_playbook(books: Books, root: str, done: Sequence[Done]) -> str | None:
+    """Return the playbook of the last step, if that action failed and needs nothing but the cluster's name.
+
+    A runbook accepts no loss in a person's place. Run by itself, the playbook prints the command that does.
+    """
+    if not done or done[-1].outcome != "failure":
+        return None
+    step = step_of(books, root, done[-1].where)
+    if step.type != "action" or step.task is None or step.task.playbook in OWN:
+        return None
+    return step.task.playbook if set(step.task.variables) <= {"resilience_cluster", "resilience_confirm"} else None
 
 
 # Repeated checks ------------------------------------------------------------------------------------------------------
