@@ -38,3 +38,7 @@ security_fixes:
     configure - a change that needs no switchover no longer ends with an error. Nor does the runbook split_brain in check mode, at its rejoin.
   - >-
     runbook - a run that ends because its failover refused prints the command of that playbook. It printed no command.
+  - >-
+    postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
+  - >-
+    detect - if a replaced primary runs alone, the printed command is rejoin. The runbook split_brain asked which member gives way.

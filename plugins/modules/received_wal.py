@@ -25,7 +25,8 @@ options:
     description:
       - V(measured) returns how far the WAL of O(source) reaches beyond O(lsn). Run it after the old primary is fenced.
       - V(taken) does the same, and returns that WAL. It leaves out WAL segments that the repository has, because the
-        candidate gets them from there.
+        candidate gets them from there. For pg_receivewal, it also leaves a mark until the next stream. The old primary
+        then starts at a boot only after all members have answered.
       - V(held) runs on a member, which may be stopped. It returns where the WAL on its disk ends.
       - V(delivered) writes that WAL to where the candidate's C(restore_command) finds it.
       - V(set_aside) renames the folder of pg_receivewal and starts it with an empty one. Use it when the cluster is
@@ -220,7 +221,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         lsn = max(map(checked_lsn, filter(None, (given["lsn"], given["require_lsn"]))), key=lsn_number, default=None)
         return {"changed": False, **received_wal.on_disk(member, lsn, run=run)}
     if given["state"] in ("measured", "taken"):
-        return measured(given)
+        return measured(given, check_mode)
     repository = received_wal.describe(given["descriptor"] or received_wal.REPOSITORY)
     if given["state"] == "set_aside":
         kept = received_wal.set_aside(repository, check_mode=check_mode, run=run)
@@ -235,7 +236,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     return {"changed": received_wal.attach(repository, check_mode=check_mode, run=run)}
 
 
-def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
+def measured(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if given["source"] == "standby":
         member = armed.member(given["descriptor"] or armed.MEMBER)
         source = received_wal.standby(member, controldata_facts.read(member, run=run))
@@ -244,8 +245,11 @@ def measured(given: dict[str, t.Any]) -> dict[str, t.Any]:
     lsn = checked_lsn(given["lsn"])
     found = received_wal.measure(source, given["timeline"], lsn, given["max_bytes"], run=run)
     pieces = found.pop("pieces")
-    taken = {"packed": received_wal.packed(pieces)} if given["state"] == "taken" else {}
-    return {"changed": False, **found, **taken}
+    if given["state"] == "measured":
+        return {"changed": False, **found}
+    receiver = source if given["source"] == "receiver" else None
+    marked = receiver is not None and received_wal.mark_promotion(receiver, check_mode=check_mode)
+    return {"changed": marked, **found, "packed": received_wal.packed(pieces)}
 
 
 def read(repository: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:

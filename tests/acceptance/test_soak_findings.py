@@ -175,6 +175,23 @@ def test_configure_records_a_new_protection(fresh_lab: Lab, tmp_path: Path) -> N
         assert fresh_lab.on("observer").file("/var/lib/fraiseql-resilience/unconfirmed").exists == recorded
 
 
+def test_the_old_primary_waits_for_a_successor_that_no_other_host_has_seen(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, machines = fresh_lab, Machines(fresh_lab)
+    for host in ("repo-a", "store-b", "pg-b1"):
+        machines.part("pg-a2", host)
+    machines.power_off("pg-a1")
+    lab.play("failover", tmp_path, seconds=SECONDS, redundancy_timeout_seconds=5)
+    assert machines.sql("pg-a2", "CREATE TABLE later AS SELECT 1") == ""
+    machines.power_off("pg-a2")
+    machines.on("pg-a1")
+    # Longer than the guard's patience.
+    assert not eventually(lambda: machines.roles()["pg-a1"], seconds=90)
+    machines.on("pg-a2")
+    machines.heal(*machines.hosts)
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["1"] * 3
+
+
 def put_back_old_data(lab: Lab) -> None:
     """Leave pg-a1 stopped, with data from before the table ``later``."""
     stop = f"systemctl stop {UNIT}"

@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import functools
 import json
 import os
 import re
@@ -21,6 +23,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import controldata_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
+    PROMOTION_MARK,
     RECEIVER,
     REPOSITORY,
     Witness,
@@ -117,13 +120,14 @@ def _receivers(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> li
     """pg_receivewal has no port. The pgBackRest server of its host returns its state file."""
     if not (directory := member.get("receiver_directory")) or 1 not in _in_use():
         return []
-    name, get = member["receivers"][0], ("--repo=1", f"--repo1-path={directory}", "--raw", "repo-get", "receiver.json")
-    try:
-        wal = json.loads(client_of(member, run).call(*get).stdout)["wal"]
+    call = functools.partial(client_of(member, run).call, "--repo=1", f"--repo1-path={directory}")
+    found = Witness(member["receivers"][0], RECEIVER, None)
+    with contextlib.suppress(ResilienceError, LookupError, TypeError, ValueError):
+        found = found._replace(promotion_begun=PROMOTION_MARK in call("repo-ls").stdout.split())
+        wal = json.loads(call("--raw", "repo-get", "receiver.json").stdout)["wal"]
         timeline = int(wal["timeline"]) if wal["system_id"] == system_id else 0
-        return [Witness(name, RECEIVER, timeline, lsn=int(wal["lsn"]), origin=wal["origin"])]
-    except (ResilienceError, LookupError, TypeError, ValueError):
-        return [Witness(name, RECEIVER, None)]
+        found = found._replace(timeline=timeline, lsn=int(wal["lsn"]), origin=wal["origin"])
+    return [found]
 
 
 def _peer(peer: Primary, system_id: str) -> Witness:

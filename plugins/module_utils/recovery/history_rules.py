@@ -11,6 +11,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
 MEMBER, RECEIVER, REPOSITORY = "member", "receiver", "repository"
+#: In pg_receivewal's directory from before a promotion until its next stream.
+PROMOTION_MARK = "promotion-begun"
 
 Record = t.Mapping[str, t.Any]
 
@@ -22,6 +24,7 @@ class Witness(t.NamedTuple):
     ``commits``: transactions on that timeline that changed data; None if they cannot be counted.
     ``lsn``: it has WAL of that timeline up to this position, at least.
     ``origin``: the member from which pg_receivewal has got that WAL.
+    ``promotion_begun``: a member may have a newer timeline that pg_receivewal has not seen.
     """
 
     name: str
@@ -30,6 +33,7 @@ class Witness(t.NamedTuple):
     commits: int | None = None
     lsn: int = 0
     origin: str | None = None
+    promotion_begun: bool = False
 
     def __str__(self) -> str:
         counted = f", with {self.commits} committed transactions" if self.commits else ""
@@ -58,13 +62,14 @@ def have_spoken(witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:
     """Whether enough witnesses have answered for the start of a primary.
 
     A failover goes on without silent members and a silent repository, so these may have missed it. But one member is
-    the successor. And once the failover has ended, one repository has the new timeline. Only members and
-    pg_receivewal know the newest commits, which are not archived yet.
+    the successor. And once the failover has ended, one repository has the new timeline; before that, the successor
+    may be alone in knowing it. Only members and pg_receivewal know the newest commits, which are not archived yet.
     """
     members, repositories, receivers = (
         [one.timeline is not None for one in witnesses if one.kind == kind] for kind in (MEMBER, REPOSITORY, RECEIVER)
     )
-    return all(members) or (impatient and bool(repositories) and all(repositories) and (any(members) or all(receivers)))
+    archived = bool(repositories) and all(repositories) and not any(one.promotion_begun for one in witnesses)
+    return all(members) or (impatient and archived and (any(members) or all(receivers)))
 
 
 def patroni_may_decide(timeline: int, witnesses: t.Sequence[Witness], *, impatient: bool) -> bool:

@@ -10,6 +10,7 @@ reads. A segment appears there complete or not at all.
 from __future__ import annotations
 
 import base64
+import contextlib
 import json
 import os
 import re
@@ -34,6 +35,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.contr
     ControlData,
     Position,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import PROMOTION_MARK
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.wal_chain_rules import ARCHIVED
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.waldump import PAGE
@@ -221,6 +223,19 @@ def _last_record(source: Source, held: t.Sequence[Segment], run: Runner) -> wald
             " run this command again",
         )
     return wal.last_record()
+
+
+def mark_promotion(source: Source, *, check_mode: bool) -> bool:
+    """Tell the start guard of the old primary that it may have a successor. Returns whether the mark is new."""
+    mark = source.directory / PROMOTION_MARK
+    if mark.exists():
+        return False
+    # A full disk must not stop a recovery.
+    with contextlib.suppress(RefusedError):
+        if not check_mode:
+            owned_files.write(mark)
+        return True
+    return False
 
 
 def newest_segments(source: Source) -> list[Segment]:

@@ -36,6 +36,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal, receiver_fork
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import PROMOTION_MARK
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoin_rules import Source
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import waldump
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import parse_history
@@ -164,6 +165,7 @@ class Receiver:
         except ResilienceError as error:
             self.wait_refused(primary, f"{error.message}. Next: {error.next_step}")
             return
+        (self.directory / PROMOTION_MARK).unlink(missing_ok=True)
         slot = self.slot(primary)
         if answer.slot is None:
             self.change_slot(slot, "--create-slot", "--if-not-exists")

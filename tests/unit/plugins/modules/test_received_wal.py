@@ -22,7 +22,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import received_wal
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import history_rules, received_wal
 from ansible_collections.fraiseql.resilience.plugins.modules import received_wal as module
 
 SIZE = 64 * 1024
@@ -139,6 +139,11 @@ def test_a_candidate_with_all_wal_gets_nothing(site: Site, lsn: str) -> None:
     found = site.act("taken", lsn=lsn)
     assert (found["ahead_bytes"], found["packed"]) == (0, "")
     assert "require_lsn" not in found
+
+
+def test_only_taking_the_wal_marks_a_promotion(site: Site) -> None:
+    assert [site.act(state)["changed"] for state in ("measured", "taken", "taken")] == [False, True, False]
+    assert (site.directory / history_rules.PROMOTION_MARK).exists()
 
 
 def test_without_a_receiver_there_is_no_extra_wal(site: Site) -> None:

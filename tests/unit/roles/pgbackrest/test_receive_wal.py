@@ -153,9 +153,11 @@ def test_the_receiver_follows_a_new_primary(
 ) -> None:
     monkeypatch.setattr(receive_wal, "WATCH", 0.05)
     agents[0].status = 200
+    (mark := receiver.directory / receive_wal.PROMOTION_MARK).touch()
     thread = threading.Thread(target=receiver.stream_from, args=[receiver.primary()], daemon=True)
     thread.start()
     eventually(lambda: streams(receiver))
+    assert not mark.exists()
     asked = [agent.answers for agent in agents]
     eventually(lambda: agents[0].answers > asked[0] + 5)
     assert thread.is_alive(), "there is no new primary yet"

@@ -79,6 +79,12 @@ def test_a_standby_has_lost_only_wal_that_it_has_sent(timeline: int, lsn: int, o
     assert lost_writes("pg-a2", 9, 100, [receiver, ARCHIVED], standby=True) == [receiver] * lost
 
 
+def test_during_a_failover_only_all_members_know_whether_there_is_a_successor() -> None:
+    answers = [Witness("a", MEMBER, 9), Witness("r", RECEIVER, 9, promotion_begun=True), ARCHIVED]
+    assert not have_spoken([*answers, Witness("b", MEMBER, None)], impatient=True)
+    assert have_spoken([*answers, Witness("b", MEMBER, 9)], impatient=True)
+
+
 def test_a_single_member_waits_for_no_repository() -> None:
     assert have_spoken([Witness("repository 1", REPOSITORY, None)], impatient=False)
 
