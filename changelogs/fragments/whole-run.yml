@@ -40,5 +40,6 @@ security_fixes:
     runbook - a run that ends because its failover refused prints the command of that playbook. It printed no command.
   - >-
     postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
+    This needs pg_receivewal, whose host the failover must reach.
   - >-
     detect - if a replaced primary runs alone, the printed command is rejoin. The runbook split_brain asked which member gives way.

@@ -13,6 +13,7 @@
         lsn: "{{ plan.candidate_lsn }}"
       delegate_to: "{{ repository }}"
       register: received
+      changed_when: received is changed and not ansible_check_mode
       ignore_unreachable: true
       no_log: true
   rescue:

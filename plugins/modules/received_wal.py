@@ -25,8 +25,8 @@ options:
     description:
       - V(measured) returns how far the WAL of O(source) reaches beyond O(lsn). Run it after the old primary is fenced.
       - V(taken) does the same, and returns that WAL. It leaves out WAL segments that the repository has, because the
-        candidate gets them from there. For pg_receivewal, it also leaves a mark until the next stream. The old primary
-        then starts at a boot only after all members have answered.
+        candidate gets them from there. For pg_receivewal, it also leaves a mark for O(timeline). A primary on that
+        timeline then starts at a boot only after all members have answered.
       - V(held) runs on a member, which may be stopped. It returns where the WAL on its disk ends.
       - V(delivered) writes that WAL to where the candidate's C(restore_command) finds it.
       - V(set_aside) renames the folder of pg_receivewal and starts it with an empty one. Use it when the cluster is
@@ -248,7 +248,7 @@ def measured(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if given["state"] == "measured":
         return {"changed": False, **found}
     receiver = source if given["source"] == "receiver" else None
-    marked = receiver is not None and received_wal.mark_promotion(receiver, check_mode=check_mode)
+    marked = receiver is not None and received_wal.mark_promotion(receiver, given["timeline"], check_mode=check_mode)
     return {"changed": marked, **found, "packed": received_wal.packed(pieces)}
 
 

@@ -179,7 +179,7 @@ end:
   returned: O(state=checked), O(state=run)
   type: dict
 failed_playbook:
-  description: The playbook of the last step, if that action failed and takes only the cluster's name. Otherwise none.
+  description: The playbook of the last action, if that failed and takes only the cluster's name. Otherwise none.
   returned: O(state=run), if the runbook ended
   type: str
   sample: failover

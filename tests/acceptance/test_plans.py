@@ -53,7 +53,7 @@ def test_check_mode_plans_a_failover(lab: Lab, tmp_path: Path) -> None:
         rf"({others}) replaces {primary}[^;]*; it holds WAL up to [0-9A-F]+/[0-9A-F]+ on timeline {timeline}, ",
         r"no other standby is known to hold more|\d+ bytes of WAL[^;]* are lost",
         rf"the fence agent \S+ answers, and would switch {primary} off",
-        r"\d+ bytes of WAL come from the receiver|no receiver on \S+ has more WAL",
+        r"\d+ bytes of WAL come from \S+|no other host has more WAL",
     )  # fmt: skip
     demand_untouched(lab, before)
 

@@ -110,22 +110,23 @@ def witnesses(member: t.Mapping[str, t.Any], control: controldata_facts.ControlD
     """The other members, then the repositories, then pg_receivewal."""
     others = [peer["name"] for peer in member["peers"] if peer["name"] != member["name"]]
     with ThreadPoolExecutor(len(others) + 2) as pool:
-        receivers = pool.submit(_receivers, member, control.system_id, run)
+        receivers = pool.submit(_receivers, member, control, run)
         archives = pool.submit(repositories, member, control.system_id, run, control.wal_segment_bytes)
         peers = pool.map(lambda name: _peer(Primary.of(member, name, run=run), control.system_id), others)
         return [*peers, *archives.result(), *receivers.result()]
 
 
-def _receivers(member: t.Mapping[str, t.Any], system_id: str, run: Runner) -> list[Witness]:
+def _receivers(member: t.Mapping[str, t.Any], control: controldata_facts.ControlData, run: Runner) -> list[Witness]:
     """pg_receivewal has no port. The pgBackRest server of its host returns its state file."""
     if not (directory := member.get("receiver_directory")) or 1 not in _in_use():
         return []
     call = functools.partial(client_of(member, run).call, "--repo=1", f"--repo1-path={directory}")
-    found = Witness(member["receivers"][0], RECEIVER, None)
+    found = Witness(member["receivers"][0], RECEIVER, None, promotion_begun=True)
+    mark = PROMOTION_MARK.format(timeline=control.newest.timeline)
     with contextlib.suppress(ResilienceError, LookupError, TypeError, ValueError):
-        found = found._replace(promotion_begun=PROMOTION_MARK in call("repo-ls").stdout.split())
+        found = found._replace(promotion_begun=mark in call("repo-ls").stdout.split())
         wal = json.loads(call("--raw", "repo-get", "receiver.json").stdout)["wal"]
-        timeline = int(wal["timeline"]) if wal["system_id"] == system_id else 0
+        timeline = int(wal["timeline"]) if wal["system_id"] == control.system_id else 0
         found = found._replace(timeline=timeline, lsn=int(wal["lsn"]), origin=wal["origin"])
     return [found]
 

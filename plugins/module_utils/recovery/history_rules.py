@@ -11,8 +11,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
 MEMBER, RECEIVER, REPOSITORY = "member", "receiver", "repository"
-#: In pg_receivewal's directory from before a promotion until its next stream.
-PROMOTION_MARK = "promotion-begun"
+#: A file in pg_receivewal's directory: a promotion may have ended this timeline. A stream of that timeline removes it.
+PROMOTION_MARK = "promotion-after-{timeline}"
 
 Record = t.Mapping[str, t.Any]
 
@@ -24,7 +24,7 @@ class Witness(t.NamedTuple):
     ``commits``: transactions on that timeline that changed data; None if they cannot be counted.
     ``lsn``: it has WAL of that timeline up to this position, at least.
     ``origin``: the member from which pg_receivewal has got that WAL.
-    ``promotion_begun``: a member may have a newer timeline that pg_receivewal has not seen.
+    ``promotion_begun``: a promotion may have ended the timeline of the member that asks.
     """
 
     name: str

@@ -225,9 +225,9 @@ def _last_record(source: Source, held: t.Sequence[Segment], run: Runner) -> wald
     return wal.last_record()
 
 
-def mark_promotion(source: Source, *, check_mode: bool) -> bool:
+def mark_promotion(source: Source, timeline: int, *, check_mode: bool) -> bool:
     """Tell the start guard of the old primary that it may have a successor. Returns whether the mark is new."""
-    mark = source.directory / PROMOTION_MARK
+    mark = source.directory / PROMOTION_MARK.format(timeline=timeline)
     if mark.exists():
         return False
     # A full disk must not stop a recovery.

@@ -165,7 +165,8 @@ class Receiver:
         except ResilienceError as error:
             self.wait_refused(primary, f"{error.message}. Next: {error.next_step}")
             return
-        (self.directory / PROMOTION_MARK).unlink(missing_ok=True)
+        # A failover has ended before its promotion, and the old primary goes on.
+        (self.directory / PROMOTION_MARK.format(timeline=answer.source.timeline)).unlink(missing_ok=True)
         slot = self.slot(primary)
         if answer.slot is None:
             self.change_slot(slot, "--create-slot", "--if-not-exists")

@@ -139,16 +139,17 @@ def standing(books: Books, root: str, done: Sequence[Done]) -> Standing:
 
 
 def failed_playbook(books: Books, root: str, done: Sequence[Done]) -> str | None:
-    """Return the playbook of the last step, if that action failed and needs nothing but the cluster's name.
+    """Return the playbook of the last action, if that failed and needs nothing but the cluster's name.
 
     A runbook accepts no loss in a person's place. Run by itself, the playbook prints the command that does.
     """
-    if not done or done[-1].outcome != "failure":
+    actions = [one for one in done if step_of(books, root, one.where).type == "action"]
+    if not actions or actions[-1].outcome != "failure":
         return None
-    step = step_of(books, root, done[-1].where)
-    if step.type != "action" or step.task is None or step.task.playbook in OWN:
+    task = step_of(books, root, actions[-1].where).task
+    if task is None or task.playbook in OWN:
         return None
-    return step.task.playbook if set(step.task.variables) <= {"resilience_cluster", "resilience_confirm"} else None
+    return task.playbook if set(task.variables) <= {"resilience_cluster", "resilience_confirm"} else None
 
 
 # Repeated checks ------------------------------------------------------------------------------------------------------

@@ -143,7 +143,7 @@ def test_a_candidate_with_all_wal_gets_nothing(site: Site, lsn: str) -> None:
 
 def test_only_taking_the_wal_marks_a_promotion(site: Site) -> None:
     assert [site.act(state)["changed"] for state in ("measured", "taken", "taken")] == [False, True, False]
-    assert (site.directory / history_rules.PROMOTION_MARK).exists()
+    assert (site.directory / history_rules.PROMOTION_MARK.format(timeline=3)).exists()
 
 
 def test_without_a_receiver_there_is_no_extra_wal(site: Site) -> None:

@@ -153,7 +153,7 @@ def test_the_receiver_follows_a_new_primary(
 ) -> None:
     monkeypatch.setattr(receive_wal, "WATCH", 0.05)
     agents[0].status = 200
-    (mark := receiver.directory / receive_wal.PROMOTION_MARK).touch()
+    (mark := receiver.directory / receive_wal.PROMOTION_MARK.format(timeline=1)).touch()
     thread = threading.Thread(target=receiver.stream_from, args=[receiver.primary()], daemon=True)
     thread.start()
     eventually(lambda: streams(receiver))
