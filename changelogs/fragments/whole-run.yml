@@ -41,5 +41,3 @@ security_fixes:
   - >-
     postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
     This needs pg_receivewal, whose host the failover must reach.
-  - >-
-    detect - if a replaced primary runs alone, the printed command is rejoin. The runbook split_brain asked which member gives way.

@@ -68,7 +68,7 @@ def test_a_replaced_primary_that_boots_first_costs_no_row(fresh_lab: Lab, tmp_pa
     switch(lab, "start", new)
     assert guard_says(lab, new, f"{old} is the primary now")
     detected = succeeded(lab, "detect", tmp_path)
-    assert "resilience.rejoin" in detected and f"has replaced {old}" in detected, detected[-3000:]
+    assert "resilience_runbook=split_brain" in detected and f"has replaced {old}" in detected, detected[-3000:]
     refused = lab.play("runbooks.confirmers_lost.respond", tmp_path, seconds=SECONDS)
     assert refused.rc != 0 and f"{new} has timeline" in refused.said, refused.said[-3000:]
     assert "runbooks.split_brain.respond" in refused.said and f"resilience_lost_primary={old}" in refused.said
