@@ -141,7 +141,7 @@ def standing(books: Books, root: str, done: Sequence[Done]) -> Standing:
 def failed_playbook(books: Books, root: str, done: Sequence[Done]) -> str | None:
     """Return the playbook of the last action, if that failed and needs nothing but the cluster's name.
 
-    A runbook accepts no loss in a person's place. Run by itself, the playbook prints the command that does.
+    Run by itself, the playbook prints its next command, such as the one that accepts a loss.
     """
     actions = [one for one in done if step_of(books, root, one.where).type == "action"]
     if not actions or actions[-1].outcome != "failure":
