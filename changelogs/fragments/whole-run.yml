@@ -5,15 +5,6 @@ bugfixes:
     longer say it.
   - switchover - the old primary starts as a standby without the playbook. Commits that wait for it go on even if the run is killed.
   - site - names all missing or misplaced hosts of the inventory together, before its first change.
-security_fixes:
-  - >-
-    The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,
-    or make the control node a member. A next command that would contain a template is not shown.
-  - >-
-    approval - requests show free text of the roles' variables as an id. For ``configure`` and ``rotate_passwords``, they bind all
-    variables of all roles.
-  - awx - only job templates for emergencies ask for ``resilience_break_glass``.
-  - responder - one address can no longer delay answers with silent connections. Its evidence also hides pgBackRest's keys and curl's logins.
   - >-
     backup, rotate_repository_key, site - a backup comes from the primary if its standby does not replay in time, for example behind a
     report.
@@ -41,3 +32,12 @@ security_fixes:
   - >-
     postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
     This needs pg_receivewal, whose host the failover must reach.
+security_fixes:
+  - >-
+    The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,
+    or make the control node a member. A next command that would contain a template is not shown.
+  - >-
+    approval - requests show free text of the roles' variables as an id. For ``configure`` and ``rotate_passwords``, they bind all
+    variables of all roles.
+  - awx - only job templates for emergencies ask for ``resilience_break_glass``.
+  - responder - one address can no longer delay answers with silent connections. Its evidence also hides pgBackRest's keys and curl's logins.
