@@ -5,7 +5,7 @@
 
 A row has: engine, seed, round, product (see :func:`product`), steps, counted (those that had an effect), passed
 (runs, by playbook), minutes (of its run's rounds so far), findings. A round without a repair also has old_fault, and
-whether that fault was shown.
+whether that fault was shown. Steps that a person has chosen have no seed.
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ def main() -> int:
     parser.add_argument("--engine", choices=record.ENGINES, default="manual")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time of rounds")
-    parser.add_argument("--steps", help="play these steps once, and record nothing")
+    parser.add_argument("--steps", help="play these steps once, and record only a finding")
     parser.add_argument("--shorten", action="store_true", help="find the fewest of these steps with the same finding")
     parser.add_argument("--without-repair", action="store_true", help="use a third lab, and end at the first finding")
     given = parser.parse_args()
@@ -45,7 +45,12 @@ def main() -> int:
         most = 1 if given.without_repair else math.inf
         return int(soak_for(given.hours, saved, given.engine, given.seed, most_findings=most) > 0)
     steps = histories.parsed(given.steps)
-    found = alone(saved, steps)
+    product, found = record.product(), alone(saved, steps)
+    if any(one.kind != record.BROKEN_LAB for one in found):
+        record.add({
+            "engine": given.engine, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
+            "findings": [one._asdict() for one in found],
+        })  # fmt: skip
     if found and given.shorten:
         steps = histories.shortest(steps, lambda fewer: found[0].kind in {one.kind for one in alone(saved, fewer)})
         print(f"The shortest steps: {histories.written(steps)}")
