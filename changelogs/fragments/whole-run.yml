@@ -32,6 +32,12 @@ bugfixes:
   - >-
     postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
     This needs pg_receivewal, whose host the failover must reach.
+  - >-
+    postgresql, patroni - the start guard remembers an answer that has prevented a start. A replaced primary or an old disk could start
+    once those hosts no longer answered.
+  - >-
+    detect, rejoin - if a replaced primary runs alone and no standby confirms its commits, the printed commands lead back to the newest
+    history. While a standby had that history, rejoin took the primary for one that acknowledges commits, and printed no command.
 security_fixes:
   - >-
     The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 from lab_hosts import Lab, eventually
+from machines import Machines
+from on_call import OnCall
 
 SECONDS = 600
 MEMBER = '$(grep -oP \'"{}": "\\K[^"]+\' /etc/fraiseql-resilience/member.json)'
@@ -59,21 +61,26 @@ def test_a_replaced_primary_that_boots_first_costs_no_row(fresh_lab: Lab, tmp_pa
 
     switch(lab, "start", old)
     assert guard_says(lab, old, "waits for an answer")
-    switch(lab, "start", *(name for name in hosts if name not in (old, new)))
+    witnesses = [name for name in hosts if name not in (old, new)]
+    switch(lab, "start", *witnesses)
     assert guard_says(lab, old, "another member has replaced it")
+    switch(lab, "kill", *witnesses)
+    answer(lab, old, f"systemctl is-system-running --wait; systemctl start {UNIT}")
     assert in_recovery(lab, old) == ""
+    switch(lab, "start", *witnesses)
+    assert eventually(lambda: in_recovery(lab, "pg-b1") == "t", seconds=120)
 
     # A person starts it anyway, and then the real primary boots.
     lab.said(old, f"echo a mistake > /run/resilience-accept-loss && systemctl start {UNIT}")
     switch(lab, "start", new)
     assert guard_says(lab, new, f"{old} is the primary now")
-    detected = succeeded(lab, "detect", tmp_path)
-    assert "resilience_runbook=split_brain" in detected and f"has replaced {old}" in detected, detected[-3000:]
     refused = lab.play("runbooks.confirmers_lost.respond", tmp_path, seconds=SECONDS)
     assert refused.rc != 0 and f"{new} has timeline" in refused.said, refused.said[-3000:]
     assert "runbooks.split_brain.respond" in refused.said and f"resilience_lost_primary={old}" in refused.said
 
-    succeeded(lab, "runbooks.split_brain.respond", tmp_path, lost_primary=old)
+    on_call = OnCall(Machines(lab), tmp_path, print)
+    on_call.faults_ended = True
+    assert on_call.recover() == []
     assert lab.primary == new
     assert eventually(lambda: [lab.value(name, ROWS) for name in lab.members] == ["500"] * 3, seconds=60)
 

@@ -165,6 +165,11 @@ def lag_bytes(standby: Member, primary: Member) -> int | None:
     return max(0, lsn_number(primary.written_lsn) - lsn_number(standby.written_lsn))
 
 
+def confirming(senders: t.Iterable[t.Mapping[str, t.Any]]) -> list[str]:
+    """The names of the synchronous standbys that can confirm a commit now."""
+    return [one["name"] for one in senders if one["sync_state"] in ("sync", "quorum") and one["state"] == "streaming"]
+
+
 def unreplayed_bytes(standby: t.Mapping[str, t.Any]) -> int | None:
     """Bytes of WAL that a standby has received and not replayed. ``standby`` has the fields of :class:`Member`."""
     if standby.get("replayed_lsn") is None or standby["written_lsn"] is None:
@@ -227,13 +232,9 @@ def _of_primary(primary: Member) -> t.Iterator[Hazard]:
     names = [sender["name"] for sender in primary.senders if sender["state"] in ("streaming", "catchup")]
     for name in sorted({name for name in names if names.count(name) > 1}):
         yield Hazard("duplicate_name", Verdict.FAILED, f"two connections replicate under the name {name}")
-    confirming = [
-        sender["name"]
-        for sender in primary.senders
-        if sender["sync_state"] in ("sync", "quorum") and sender["state"] == "streaming"
-    ]
-    if not quorum_rules.enough(primary.synchronous_standby_names, confirming):
-        lack = "too few synchronous standbys are" if confirming else "no synchronous standby is"
+    synchronous = confirming(primary.senders)
+    if not quorum_rules.enough(primary.synchronous_standby_names, synchronous):
+        lack = "too few synchronous standbys are" if synchronous else "no synchronous standby is"
         yield Hazard(
             "no_synchronous_standby", Verdict.FAILED,
             f"commits on {primary.name} are blocked: {lack} connected ({primary.synchronous_standby_names})",

@@ -174,6 +174,9 @@ def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     # A killed restore leaves this state, and rejoin prints its command.
     if seen.primary_fenced and not seen.streaming:
         return "rejoin"
+    # The runbook split_brain would ask which member gives way. rejoin knows that, and prints the whole command.
+    if "primary_replaced" in hazards and "two_primaries" not in hazards:
+        return "rejoin"
     # Patroni has no runbook for a stopped primary, so the one for stopped standbys would rank first.
     if seen.engine == "patroni" and seen.suspects and hazards.get("no_primary") == "failed":
         return "failover"

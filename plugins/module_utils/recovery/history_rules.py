@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import typing as t
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import quorum_rules, topology_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
@@ -47,6 +48,12 @@ def newer(timeline: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
 def further(timeline: int, end: int, witnesses: t.Iterable[Witness]) -> list[Witness]:
     """A primary sends only WAL that it has flushed. So these witnesses prove that its disk has gone back in time."""
     return [one for one in witnesses if one.timeline == timeline and one.lsn > end]
+
+
+def furthest(witnesses: t.Iterable[Witness]) -> list[Witness]:
+    """For each name, the answer with the newest timeline, and the most WAL of it. Of equal answers, the last one."""
+    ranked = sorted(witnesses, key=lambda one: (one.name, one.timeline or 0, one.lsn))
+    return list({one.name: one for one in ranked}.values())
 
 
 def lost_writes(name: str, timeline: int, end: int, witnesses: t.Sequence[Witness], *, standby: bool) -> list[Witness]:
@@ -98,8 +105,9 @@ def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[s
 
 
 def is_blocked(cluster: Record) -> bool:
-    """Whether the primary can acknowledge no commit."""
-    return any(one["code"] == "no_synchronous_standby" for one in cluster["hazards"])
+    """Whether the primary can acknowledge no commit. The hazards of a replaced primary do not say that."""
+    [primary] = [one for one in cluster["members"] if one["name"] == cluster["primary"]]
+    return not quorum_rules.enough(primary["synchronous_standby_names"], topology_rules.confirming(primary["senders"]))
 
 
 def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness], *, blocked: bool = False) -> RefusedError:

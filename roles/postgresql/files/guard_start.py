@@ -13,12 +13,14 @@ this program asks the other members, pg_receivewal and each repository, all at t
   history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
 - Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
 
+An answer that has prevented a start counts until the member has started, also if its host no longer answers.
 A restore chooses its own history, so its timeline is not compared. Before a start of Patroni, only an old disk counts.
 """
 
 from __future__ import annotations
 
 import argparse
+import contextlib
 import http.client
 import json
 import os
@@ -45,6 +47,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
 #: Root writes here why this member may start although a newer timeline exists. The reason counts for one start.
 ACCEPTED = "/run/resilience-accept-loss"
+#: In the data directory, because it is about these data: the witnesses that have prevented a start.
+OBJECTIONS = "resilience-objections.json"
 #: systemd's states while the host boots.
 BOOTING = ("initializing", "starting")
 RETRY_SECONDS = 1.0
@@ -66,8 +70,6 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     given = parser.parse_args(argv)
     with open(given.descriptor, encoding="utf-8") as file:
         member = json.load(file)
-    if not given.patroni and (is_standby(member) or returns()):
-        return 0
     try:
         refused = refusal_of_patroni(member, given) if given.patroni else refusal(member, given)
     except ResilienceError as error:
@@ -76,7 +78,10 @@ def main(argv: t.Sequence[str] | None = None) -> int:
         refused = f"the data of {member['name']} cannot be read: {error}. Next: run the playbook status"
     if refused:
         say(refused)
-    return 1 if refused else 0
+        return 1
+    with contextlib.suppress(ResilienceError):
+        owned_files.remove(Path(member["data_dir"], OBJECTIONS))
+    return 0
 
 
 def is_standby(member: Member) -> bool:
@@ -90,6 +95,8 @@ def returns() -> bool:
 
 def refusal(member: Member, given: argparse.Namespace) -> str:
     """Why the member must not start as a primary; empty if it may."""
+    if is_standby(member) or returns():
+        return ""
     restored = (Path(member["data_dir"]) / "recovery.signal").exists()
     control = None if restored else controldata_facts.read(member, run=run)
     timeline, end = end_of_wal(member, control) if control else (0, 0)
@@ -98,12 +105,14 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
         with ThreadPoolExecutor(1) as pool:
             primaries = pool.submit(other_primaries, member, given.health_port, given.timeout)
             witnesses = history_facts.witnesses(member, control, run) if control else []
-        newer = history_rules.newer(timeline, witnesses)
+        known = with_earlier(member, witnesses)
+        newer, further = history_rules.newer(timeline, known), history_rules.further(timeline, end, known)
+        remember(member, [*newer, *further])
         if primaries.result():
             return beside(member, primaries.result())
         if newer:
             return "" if is_accepted(Path(given.accepted)) else replaced(member, timeline, newer, given.accepted)
-        if further := history_rules.further(timeline, end, witnesses):
+        if further:
             return "" if is_accepted(Path(given.accepted)) else outdated(member, end, further)
         if history_rules.have_spoken(witnesses, impatient=time.monotonic() - begin >= given.patience) or not booting():
             return ""
@@ -120,7 +129,9 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
         if (control := controldata_facts.read(member, run=run)) is None:
             break
         (timeline, end), witnesses = end_of_wal(member, control), history_facts.witnesses(member, control, run)
-        if lost := history_rules.lost_writes(member["name"], timeline, end, witnesses, standby=is_standby(member)):
+        known = with_earlier(member, witnesses)
+        if lost := history_rules.lost_writes(member["name"], timeline, end, known, standby=is_standby(member)):
+            remember(member, lost)
             return "" if is_accepted(Path(given.accepted)) else outdated(member, end, lost)
         impatient = time.monotonic() - begin >= given.patience
         if is_standby(member) or history_rules.patroni_may_decide(timeline, witnesses, impatient=impatient):
@@ -132,6 +143,20 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
             told = True
         time.sleep(RETRY_SECONDS)
     return ""
+
+
+def with_earlier(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> list[history_rules.Witness]:
+    """The furthest answer of each witness, now or at a start that it has prevented."""
+    earlier = json.loads(owned_files.read(Path(member["data_dir"], OBJECTIONS)) or "[]") if witnesses else []
+    return history_rules.furthest([*witnesses, *(history_rules.Witness(**one) for one in earlier)])
+
+
+def remember(member: Member, objections: t.Sequence[history_rules.Witness]) -> None:
+    try:
+        if objections:
+            owned_files.write(Path(member["data_dir"], OBJECTIONS), json.dumps([one._asdict() for one in objections]))
+    except ResilienceError as error:
+        say(f"a later start will not know these answers, because {error.message}")
 
 
 def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[int, int]:

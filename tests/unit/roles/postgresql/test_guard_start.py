@@ -85,6 +85,7 @@ class Guard:
         self.their_lsn, held = 0x3000100, {"timeline": 9, "end_lsn": "0/3000100"}
         monkeypatch.setattr(self.module.received_wal, "on_disk", lambda *_given, **_more: held)
         monkeypatch.setattr(self.module, "booting", lambda: self.boots)
+        monkeypatch.setattr(self.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: None))
         monkeypatch.setattr(self.module, "RETRY_SECONDS", 0)
 
     def witnesses(self, *_given: t.Any) -> list[Witness]:
@@ -197,21 +198,61 @@ def test_patroni_starts_unless_it_could_promote_an_old_disk(
 
 @pytest.mark.parametrize(("standby", "code", "unasked"), [(False, 1, 0), (True, 0, 2)])
 def test_at_a_boot_only_a_former_leader_waits_for_an_answer(
-    guard: Guard, monkeypatch: pytest.MonkeyPatch, standby: bool, code: int, unasked: int
+    guard: Guard, standby: bool, code: int, unasked: int
 ) -> None:
-    monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: None))
     (guard.folder / ("standby.signal" if standby else "none")).touch()
     guard.boots, guard.their_lsn, guard.rounds = True, 0x3000108, [(None, None, 0, 0)] * 2 + [(9, None, 0, 0)]
     assert (guard.start(1, "--patroni")[0], len(guard.rounds)) == (code, unasked)
 
 
 @pytest.mark.parametrize(("known", "patience"), [((None, None, 10, None), 600), ((None, None, 9, 9), 0)])
-def test_two_former_leaders_do_not_wait_for_each_other(
-    guard: Guard, monkeypatch: pytest.MonkeyPatch, known: t.Any, patience: int
-) -> None:
-    monkeypatch.setattr(guard.module.restore.Place, "of", lambda _member: mock.Mock(running=lambda: None))
+def test_two_former_leaders_do_not_wait_for_each_other(guard: Guard, known: t.Any, patience: int) -> None:
     guard.boots, guard.rounds = True, [known]
     assert guard.start(1, "--patroni", f"--patience={patience}") == (0, "")
+
+
+SILENT = (None, None, None, None)
+
+
+@pytest.mark.parametrize("later", [SILENT, (0, 0, 0, 0)], ids=["silent", "wiped"])
+@pytest.mark.parametrize(
+    ("first", "primary", "options"),
+    [
+        pytest.param((None, 10, None, None), 503, (), id="replaced"),
+        pytest.param((None, 10, None, None), 200, (), id="beside its successor"),
+        pytest.param((9, None, 0, 0), 503, (), id="an old disk"),
+        pytest.param((9, None, 0, 0), 503, ("--patroni",), id="an old disk of Patroni"),
+    ],
+)
+def test_a_refusal_outlasts_its_witnesses(
+    guard: Guard, agent: t.Any, first: t.Any, primary: int, options: tuple[str, ...], later: t.Any
+) -> None:
+    guard.rounds, guard.their_lsn = [first, later, later], 0x3000108
+    assert [guard.start(port, *options)[0] for port in (agent(primary).port, 1, 1)] == [1, 1, 1]
+
+
+@pytest.mark.parametrize("way", ["accepted", "standby.signal", "recovery.signal"])
+def test_a_start_ends_the_memory_of_a_refusal(guard: Guard, way: str) -> None:
+    guard.rounds = [(10, 10, 10, 10), SILENT, SILENT]
+    assert guard.start()[0] == 1
+    (guard.folder / way).write_text("a reason", encoding="utf-8")
+    assert guard.start()[0] == 0
+    (guard.folder / way).unlink(missing_ok=True)
+    assert guard.start()[0] == 0
+
+
+def test_a_member_starts_once_its_missing_wal_is_back(guard: Guard, monkeypatch: pytest.MonkeyPatch) -> None:
+    guard.rounds, guard.their_lsn = [(9, 9, 9, 9), SILENT], 0x3000108
+    assert guard.start()[0] == 1
+    monkeypatch.setattr(guard.module, "end_of_wal", lambda *_given: (9, 0x3000108))
+    assert guard.start()[0] == 0
+
+
+def test_a_full_disk_does_not_change_a_refusal(guard: Guard, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(guard.module.owned_files.tempfile, "mkstemp", mock.Mock(side_effect=OSError(28, "No space")))
+    guard.rounds = [(10, 10, 10, 10)]
+    code, words = guard.start()
+    assert code == 1 and "No space" in words and "has timeline 10" in words
 
 
 def test_a_reason_allows_one_start_of_a_replaced_primary(guard: Guard) -> None:

@@ -526,11 +526,14 @@ def test_a_lost_leader_of_patroni_leads_to_failover(books: list[Runbook], down: 
 
 
 def test_each_scenario_leads_to_its_runbook_unless_that_would_refuse_the_engine(books: list[Runbook]) -> None:
-    for name, _way, lab in SCENARIOS:
+    for name, way, lab in SCENARIOS:
         found = detection_rules.ranked(books, lab.observed())
         for engine in ("manual", "patroni"):
             advised = detection_rules.next_playbook(found, replace(lab.observed(), engine=engine))
-            assert (advised == "runbook") == (engine in found[0].book.engines), name
+            if way == "a replaced primary runs alone":
+                assert advised == "rejoin", "it knows which member gives way"
+            else:
+                assert (advised == "runbook") == (engine in found[0].book.engines), name
 
 
 def test_each_runbook_with_signs_has_a_tested_fault(books: list[Runbook]) -> None:

@@ -5,14 +5,18 @@
 
 from __future__ import annotations
 
+import json
 import typing as t
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.filter.history_problem import history_problem
 from ansible_collections.fraiseql.resilience.plugins.filter.rows_set_aside import rows_set_aside
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import history_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.controldata_facts import Position
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.history_rules import (
     MEMBER,
     RECEIVER,
@@ -29,7 +33,9 @@ SPLIT = "runbooks.split_brain.respond"
 
 
 def problem(*found: Witness, blocked: bool = False, unasked: t.Sequence[str] = ()) -> dict[str, t.Any]:
-    cluster = {"primary": "pg-a2", "timeline": 9, "hazards": [{"code": "no_synchronous_standby"}] * blocked}
+    sender = {"name": "pg-a1", "sync_state": "quorum", "state": "catchup" if blocked else "streaming"}
+    primary = {"name": "pg-a2", "synchronous_standby_names": 'ANY 1 ("pg-a1")', "senders": [sender]}
+    cluster = {"primary": "pg-a2", "timeline": 9, "members": [primary], "hazards": [{"code": "primary_replaced"}]}
     return history_problem([{"witnesses": [one._asdict() for one in found]}, {"unreachable": True}], cluster, unasked)
 
 
@@ -64,6 +70,24 @@ def test_a_timeline_that_only_the_archive_has_counts_if_it_may_be_the_successors
 def test_a_promotion_without_commits_and_a_silent_repository_stop_nothing() -> None:
     assert problem(ARCHIVED, Witness("pg-b1", MEMBER, 10, 0), blocked=True) == {}
     assert problem(Witness("repository 2", REPOSITORY, None), blocked=True) == {}
+
+
+@pytest.mark.parametrize(
+    ("listed", "begun"),
+    [("promotion-after-9", True), ("promotion-after-8 promotion-after-90", False), (CommandError("silent"), True)],
+)
+def test_the_guard_reads_the_mark_of_its_own_timeline(listed: t.Any, begun: bool) -> None:
+    state = json.dumps({"wal": {"system_id": "77", "timeline": 9, "lsn": 1, "origin": "pg-a1"}})
+    answers = [mock.Mock(stdout=listed) if isinstance(listed, str) else listed, mock.Mock(stdout=state)]
+    member = {"name": "pg-a1", "peers": [], "receivers": ["repo-a"], "receiver_directory": "/wal"}
+    with mock.patch.multiple(
+        history_facts,
+        client_of=lambda *_given: mock.Mock(call=mock.Mock(side_effect=answers)),
+        repositories=lambda *_given: [],
+        _in_use=lambda: [1],
+    ):
+        [found] = history_facts.witnesses(member, mock.Mock(system_id="77", newest=Position(9, 1)), mock.Mock())
+    assert found.promotion_begun == begun
 
 
 @pytest.mark.parametrize(("member", "receiver", "enough"), [(None, None, False), (9, None, True), (None, 9, True)])
