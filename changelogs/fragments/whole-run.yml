@@ -33,8 +33,10 @@ bugfixes:
     postgresql - after a failover whose new primary has reached no other host, the old primary waits for it at a boot. It started after 30 s.
     This needs pg_receivewal, whose host the failover must reach.
   - >-
-    postgresql, patroni - the start guard remembers an answer that has prevented a start. A replaced primary or an old disk could start
-    once those hosts no longer answered.
+    postgresql, patroni - the start guard remembers a newer timeline, or more WAL. A replaced primary or an old disk could start once the
+    other hosts no longer answered.
+  - >-
+    rejoin - a standby without a commit of a newer timeline no longer proves that timeline empty while another member does not answer.
   - >-
     detect, rejoin - if a replaced primary runs alone and no standby confirms its commits, the printed commands lead back to the newest
     history. While a standby had that history, rejoin took the primary for one that acknowledges commits, and printed no command.

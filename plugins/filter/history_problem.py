@@ -57,7 +57,7 @@ def history_problem(
     if not against:
         return {}
     error = history_rules.refusal(
-        cluster["primary"], cluster["timeline"], against, blocked=history_rules.is_blocked(cluster)
+        cluster["primary"], cluster["timeline"], against, blocked=not history_rules.acknowledges(cluster)
     )
     advice = {key: value for key, value in error.as_result().items() if key.startswith("next_")}
     return {"message": error.message, "replaced": bool(history_rules.newer(cluster["timeline"], against)), **advice}

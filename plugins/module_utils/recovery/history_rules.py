@@ -50,10 +50,8 @@ def further(timeline: int, end: int, witnesses: t.Iterable[Witness]) -> list[Wit
     return [one for one in witnesses if one.timeline == timeline and one.lsn > end]
 
 
-def furthest(witnesses: t.Iterable[Witness]) -> list[Witness]:
-    """For each name, the answer with the newest timeline, and the most WAL of it. Of equal answers, the last one."""
-    ranked = sorted(witnesses, key=lambda one: (one.name, one.timeline or 0, one.lsn))
-    return list({one.name: one for one in ranked}.values())
+def ahead(timeline: int, end: int, witnesses: t.Sequence[Witness]) -> list[Witness]:
+    return [*newer(timeline, witnesses), *further(timeline, end, witnesses)]
 
 
 def lost_writes(name: str, timeline: int, end: int, witnesses: t.Sequence[Witness], *, standby: bool) -> list[Witness]:
@@ -97,7 +95,8 @@ def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[s
     :param found: members and pg_receivewal with a history of their own, and all repositories.
     """
     holders = [one for one in found if one.kind != REPOSITORY and one.commits != 0]
-    empty = {one.timeline for one in found if one.commits == 0}
+    # A standby may have begun to follow a timeline, and missed all its commits.
+    empty = {one.timeline for one in found if one.commits == 0 and not unasked}
     archived = [
         one for one in newer(cluster["timeline"], found) if one.kind == REPOSITORY and one.timeline not in empty
     ]
@@ -105,9 +104,19 @@ def against(cluster: Record, found: t.Sequence[Witness], unasked: t.Collection[s
 
 
 def is_blocked(cluster: Record) -> bool:
-    """Whether the primary can acknowledge no commit. The hazards of a replaced primary do not say that."""
-    [primary] = [one for one in cluster["members"] if one["name"] == cluster["primary"]]
+    """Whether the primary lacks its synchronous standbys. The hazards of a replaced primary do not say that."""
+    primary = _primary(cluster)
     return not quorum_rules.enough(primary["synchronous_standby_names"], topology_rules.confirming(primary["senders"]))
+
+
+def acknowledges(cluster: Record) -> bool:
+    """Whether the primary can acknowledge a commit now. A person may have switched its waiting off."""
+    return not is_blocked(cluster) or bool(_primary(cluster)["weakened"])
+
+
+def _primary(cluster: Record) -> Record:
+    members: t.Sequence[Record] = cluster["members"]
+    return next(one for one in members if one["name"] == cluster["primary"])
 
 
 def refusal(primary: str, timeline: int, witnesses: t.Sequence[Witness], *, blocked: bool = False) -> RefusedError:

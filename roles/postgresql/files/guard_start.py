@@ -13,14 +13,14 @@ this program asks the other members, pg_receivewal and each repository, all at t
   history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
 - Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
 
-An answer that has prevented a start counts until the member has started, also if its host no longer answers.
+A newer timeline, or more WAL, also prevents later starts at which its host no longer answers.
 A restore chooses its own history, so its timeline is not compared. Before a start of Patroni, only an old disk counts.
 """
 
 from __future__ import annotations
 
 import argparse
-import contextlib
+import functools
 import http.client
 import json
 import os
@@ -32,7 +32,7 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
@@ -56,6 +56,7 @@ RETRY_SECONDS = 1.0
 WAY_BACK, WAY_BACK_SECONDS = "/run/resilience-demotion/way-back", 15.0
 
 Member = t.Mapping[str, t.Any]
+Witnesses = t.Sequence[history_rules.Witness]
 
 
 def main(argv: t.Sequence[str] | None = None) -> int:
@@ -78,10 +79,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
         refused = f"the data of {member['name']} cannot be read: {error}. Next: run the playbook status"
     if refused:
         say(refused)
-        return 1
-    with contextlib.suppress(ResilienceError):
-        owned_files.remove(Path(member["data_dir"], OBJECTIONS))
-    return 0
+    return 1 if refused else 0
 
 
 def is_standby(member: Member) -> bool:
@@ -96,6 +94,7 @@ def returns() -> bool:
 def refusal(member: Member, given: argparse.Namespace) -> str:
     """Why the member must not start as a primary; empty if it may."""
     if is_standby(member) or returns():
+        remember(member, [])
         return ""
     restored = (Path(member["data_dir"]) / "recovery.signal").exists()
     control = None if restored else controldata_facts.read(member, run=run)
@@ -105,15 +104,13 @@ def refusal(member: Member, given: argparse.Namespace) -> str:
         with ThreadPoolExecutor(1) as pool:
             primaries = pool.submit(other_primaries, member, given.health_port, given.timeout)
             witnesses = history_facts.witnesses(member, control, run) if control else []
-        known = with_earlier(member, witnesses)
-        newer, further = history_rules.newer(timeline, known), history_rules.further(timeline, end, known)
-        remember(member, [*newer, *further])
+        ahead = objections(member, witnesses, functools.partial(history_rules.ahead, timeline, end))
         if primaries.result():
             return beside(member, primaries.result())
-        if newer:
-            return "" if is_accepted(Path(given.accepted)) else replaced(member, timeline, newer, given.accepted)
-        if further:
-            return "" if is_accepted(Path(given.accepted)) else outdated(member, end, further)
+        if newer := history_rules.newer(timeline, ahead):
+            return "" if is_accepted(member, given.accepted) else replaced(member, timeline, newer, given.accepted)
+        if ahead:
+            return "" if is_accepted(member, given.accepted) else outdated(member, end, ahead)
         if history_rules.have_spoken(witnesses, impatient=time.monotonic() - begin >= given.patience) or not booting():
             return ""
         if not told:
@@ -129,10 +126,9 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
         if (control := controldata_facts.read(member, run=run)) is None:
             break
         (timeline, end), witnesses = end_of_wal(member, control), history_facts.witnesses(member, control, run)
-        known = with_earlier(member, witnesses)
-        if lost := history_rules.lost_writes(member["name"], timeline, end, known, standby=is_standby(member)):
-            remember(member, lost)
-            return "" if is_accepted(Path(given.accepted)) else outdated(member, end, lost)
+        rule = functools.partial(history_rules.lost_writes, member["name"], timeline, end, standby=is_standby(member))
+        if lost := objections(member, witnesses, rule):
+            return "" if is_accepted(member, given.accepted) else outdated(member, end, lost)
         impatient = time.monotonic() - begin >= given.patience
         if is_standby(member) or history_rules.patroni_may_decide(timeline, witnesses, impatient=impatient):
             break
@@ -145,18 +141,35 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
     return ""
 
 
-def with_earlier(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> list[history_rules.Witness]:
-    """The furthest answer of each witness, now or at a start that it has prevented."""
-    earlier = json.loads(owned_files.read(Path(member["data_dir"], OBJECTIONS)) or "[]") if witnesses else []
-    return history_rules.furthest([*witnesses, *(history_rules.Witness(**one) for one in earlier)])
+def objections(member: Member, witnesses: Witnesses, rule: t.Callable[[Witnesses], Witnesses]) -> Witnesses:
+    """The witnesses that ``rule`` holds against a start: those of now, or else those of an earlier start."""
+    found = rule(witnesses)
+    if witnesses and not found and (found := rule(remembered(member))):
+        say(f"{Path(member['data_dir'], OBJECTIONS)} has answers to an earlier start, and they still count")
+    remember(member, found)
+    return found
 
 
-def remember(member: Member, objections: t.Sequence[history_rules.Witness]) -> None:
+def remembered(member: Member) -> Witnesses:
+    path = Path(member["data_dir"], OBJECTIONS)
     try:
-        if objections:
-            owned_files.write(Path(member["data_dir"], OBJECTIONS), json.dumps([one._asdict() for one in objections]))
+        return [history_rules.Witness(**one) for one in json.loads(owned_files.read(path) or "[]")]
+    except (TypeError, ValueError) as error:
+        raise RefusedError(
+            f"{path} says why an earlier start was refused, but is damaged",
+            next_step="remove it, and start again when the other members answer",
+        ) from error
+
+
+def remember(member: Member, witnesses: Witnesses) -> None:
+    path = Path(member["data_dir"], OBJECTIONS)
+    try:
+        if witnesses:
+            owned_files.write(path, json.dumps([one._asdict() for one in witnesses]))
+        else:
+            owned_files.remove(path)
     except ResilienceError as error:
-        say(f"a later start will not know these answers, because {error.message}")
+        say(error.message)
 
 
 def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[int, int]:
@@ -172,7 +185,7 @@ def end_of_wal(member: Member, control: controldata_facts.ControlData) -> tuple[
     return timeline, max((waldump.start_of(one.name, size) for one in last), default=0) + size
 
 
-def outdated(member: Member, end: int, further: t.Sequence[history_rules.Witness]) -> str:
+def outdated(member: Member, end: int, further: Witnesses) -> str:
     holders = ", ".join(f"{one.name} has it up to {lsn_text(one.lsn)}" for one in further)
     return (
         f"{member['name']} would start as a primary whose WAL ends at {lsn_text(end)}, but {holders}. So its disk is an"
@@ -189,7 +202,7 @@ def beside(member: Member, primaries: t.Sequence[str]) -> str:
     )
 
 
-def replaced(member: Member, timeline: int, newer: t.Sequence[history_rules.Witness], accepted: str) -> str:
+def replaced(member: Member, timeline: int, newer: Witnesses, accepted: str) -> str:
     return (
         f"{member['name']} would start as a primary on timeline {timeline}, but {', '.join(map(str, newer))}. So"
         " another member has replaced it. Nothing was started. Next: start the member that was primary last, or run the"
@@ -198,7 +211,7 @@ def replaced(member: Member, timeline: int, newer: t.Sequence[history_rules.Witn
     )
 
 
-def waiting(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> str:
+def waiting(member: Member, witnesses: Witnesses) -> str:
     silent = ", ".join(one.name for one in witnesses if one.timeline is None)
     return (
         f"{member['name']} waits for an answer of {silent}, because they may have newer commits."
@@ -207,10 +220,11 @@ def waiting(member: Member, witnesses: t.Sequence[history_rules.Witness]) -> str
     )
 
 
-def is_accepted(path: Path) -> bool:
-    reason = (owned_files.read(path) or "").strip()
+def is_accepted(member: Member, path: str) -> bool:
+    reason = (owned_files.read(Path(path)) or "").strip()
     if reason:
-        owned_files.remove(path)
+        owned_files.remove(Path(path))
+        remember(member, [])
         say(f"this member starts although it lacks newer WAL. The loss is accepted: {reason}")
     return bool(reason)
 

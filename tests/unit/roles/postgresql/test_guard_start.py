@@ -241,6 +241,17 @@ def test_a_start_ends_the_memory_of_a_refusal(guard: Guard, way: str) -> None:
     assert guard.start()[0] == 0
 
 
+def test_an_old_disk_that_has_not_followed_its_leader_yet_stays_refused(guard: Guard, agent: t.Any) -> None:
+    guard.rounds, guard.their_lsn = [(9, None, 0, 0), (10, None, 0, 0)], 0x3000108
+    assert [guard.start(port, "--patroni")[0] for port in (1, agent(200).port, 1)] == [1, 0, 1]
+
+
+def test_a_damaged_memory_is_named(guard: Guard) -> None:
+    (guard.folder / guard.module.OBJECTIONS).write_text("[{", encoding="utf-8")
+    code, words = guard.start()
+    assert code == 1 and guard.module.OBJECTIONS in words
+
+
 def test_a_member_starts_once_its_missing_wal_is_back(guard: Guard, monkeypatch: pytest.MonkeyPatch) -> None:
     guard.rounds, guard.their_lsn = [(9, 9, 9, 9), SILENT], 0x3000108
     assert guard.start()[0] == 1

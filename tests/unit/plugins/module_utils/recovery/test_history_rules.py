@@ -32,9 +32,10 @@ ARCHIVED = Witness("repository 1", REPOSITORY, 10)
 SPLIT = "runbooks.split_brain.respond"
 
 
-def problem(*found: Witness, blocked: bool = False, unasked: t.Sequence[str] = ()) -> dict[str, t.Any]:
+def problem(*found: Witness, blocked: bool = False, unasked: t.Sequence[str] = (), **weakened: str) -> dict[str, t.Any]:
     sender = {"name": "pg-a1", "sync_state": "quorum", "state": "catchup" if blocked else "streaming"}
-    primary = {"name": "pg-a2", "synchronous_standby_names": 'ANY 1 ("pg-a1")', "senders": [sender]}
+    primary: dict[str, t.Any] = {"name": "pg-a2", "synchronous_standby_names": 'ANY 1 ("pg-a1")', "senders": [sender]}
+    primary["weakened"] = weakened
     cluster = {"primary": "pg-a2", "timeline": 9, "members": [primary], "hazards": [{"code": "primary_replaced"}]}
     return history_problem([{"witnesses": [one._asdict() for one in found]}, {"unreachable": True}], cluster, unasked)
 
@@ -48,9 +49,10 @@ def test_a_newer_history_stops_the_run_and_the_command_keeps_it(holder: Witness)
     assert (found["next_playbook"], found["next_variables"]) == (SPLIT, {"resilience_lost_primary": "pg-a2"})
 
 
-def test_no_command_fences_a_primary_that_acknowledges_commits() -> None:
+@pytest.mark.parametrize("how", [{}, {"blocked": True, "synchronous_commit": "local"}])
+def test_no_command_fences_a_primary_that_acknowledges_commits(how: dict[str, t.Any]) -> None:
     """A standby was promoted by mistake, and took one row. All other clients still write to the primary."""
-    found = problem(Witness("pg-b1", MEMBER, 10, 1))
+    found = problem(Witness("pg-b1", MEMBER, 10, 1), **how)
     assert found["replaced"] and not {"next_playbook", "next_variables"} & set(found)
     assert all(word in found["next_step"] for word in ("resilience_accept_loss", "resilience_lost_primary=pg-a2"))
 
@@ -65,6 +67,7 @@ def test_a_timeline_that_only_the_archive_has_counts_if_it_may_be_the_successors
     assert problem(ARCHIVED) == {}
     assert problem(ARCHIVED, blocked=True)["replaced"]
     assert problem(ARCHIVED, unasked=["pg-a1"])["replaced"]
+    assert problem(ARCHIVED, Witness("pg-b1", MEMBER, 10, 0), unasked=["pg-a1"])["replaced"]
 
 
 def test_a_promotion_without_commits_and_a_silent_repository_stop_nothing() -> None:
