@@ -7,7 +7,7 @@ SEED ?= 1
 # Play only these steps, for example STEPS="off primary; failover". With SHORTEN=1, leave out those that a finding does not need.
 STEPS ?=
 # The faults of tests/soak/old_faults.yml that soak-old-faults brings back.
-FAULTS ?= all
+OLD_FAULTS ?= all
 
 SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak
 
@@ -18,5 +18,5 @@ soak: setup ## Run random faults and operations on a cluster in use, and add the
 	$(SOAK)/soak.py --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
 	  $(if $(WITHOUT_REPAIR),--without-repair)
 
-soak-old-faults: setup ## Take repairs out, one at a time, and record whether the soak finds each fault in 30 minutes. SEED=100
-	$(SOAK)/old_faults.py --seed $(SEED) $(FAULTS)
+soak-old-faults: setup ## Take repairs out, one at a time, and record whether the soak finds each fault in 30 minutes. SEED=900
+	$(SOAK)/old_faults.py --seed $(SEED) $(OLD_FAULTS)

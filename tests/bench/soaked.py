@@ -13,7 +13,7 @@ def steps(_bench: Bench) -> Samples:
     """:raises RoundFailed: the present files of the product have not been soaked with both engines."""
     counted = record.of_product(record.rows(), record.product())
     if not counted["steps"]:
-        raise RoundFailed("no steps without a finding are recorded for both engines. Next: make soak ENGINE=patroni")
+        raise RoundFailed("this version has no steps in a row. Next: make soak, and make soak ENGINE=patroni")
     return {
         "soak_steps": counted["steps"],
         "soak_wrong_verdicts": counted["wrong_verdicts"],

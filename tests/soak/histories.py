@@ -11,7 +11,9 @@ from __future__ import annotations
 
 import functools
 import itertools
+import operator
 import random
+import re
 import typing as t
 
 MEMBERS = ("primary", "near", "far")
@@ -33,6 +35,18 @@ ARGUMENTS = {"restore": ("0", "1", "2"), "restore_table": TABLES, "configure": (
 ROUNDS = 3
 #: How a fault ends.
 ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal", "fill": "free"}
+ROLES = (*HOSTS, "region")
+#: For each verb, the choices for each of its targets.
+TARGETS: dict[str, list[t.Collection[str]]] = {
+    **{verb: [ARGUMENTS[verb]] if verb in ARGUMENTS else [] for verb in OPERATIONS},
+    **{verb: [] for verb in ("advice", "cancel", "delay", "wait")},
+    **{verb: [MEMBERS] for verb in ("crash", "old_disk", "wipe")},
+    "part": [HOSTS, HOSTS],
+    "client": [[*CLIENTS, *BLOCKERS]],
+    "mistake": [TABLES],
+}
+#: These verbs take one or more roles.
+OF_ANY_HOSTS = ("off", "on", "freeze", "thaw", "cut", "heal", "fill", "free")
 PAUSES = (0, 0, 1, 3, 6, 10, 15, 25)
 STORM_FAULTS, STORM_SECONDS = 12, 75
 
@@ -54,12 +68,25 @@ def written(steps: t.Iterable[Step]) -> str:
 
 
 def parsed(text: str) -> list[Step]:
-    """The inverse of :func:`written`."""
+    """The inverse of :func:`written`.
+
+    :raises ValueError: a step cannot be played.
+    """
     steps = []
     for words in filter(None, map(str.split, text.split(";"))):
-        after = int(words.pop(0)) if words[0].startswith("+") else 0
-        steps.append(Step(after, words[0], tuple(words[1:])))
+        after = int(words.pop(0)) if words[1:] and re.fullmatch(r"\+\d+", words[0]) else 0
+        steps.append(checked(Step(after, words[0], tuple(words[1:]))))
     return steps
+
+
+def checked(step: Step) -> Step:
+    wanted = [ROLES] * max(1, len(step.targets)) if step.verb in OF_ANY_HOSTS else TARGETS.get(step.verb)
+    if wanted is None:
+        raise ValueError(f"'{step}' has no verb. Possible: {', '.join(sorted([*TARGETS, *OF_ANY_HOSTS]))}")
+    if len(wanted) != len(step.targets) or not all(map(operator.contains, wanted, step.targets)):
+        form = " ".join([step.verb, *("|".join(choices) for choices in wanted)])
+        raise ValueError(f"'{step}' must have the form '{form}'")
+    return step
 
 
 def drawn(seed: int, number: int) -> list[Step]:

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import fcntl
 import math
 import sys
 import time
@@ -35,26 +36,45 @@ def main() -> int:
     parser.add_argument("--engine", choices=record.ENGINES, default="manual")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time of rounds")
-    parser.add_argument("--steps", help="play these steps once, and record only a finding")
+    parser.add_argument("--steps", default="", help="play these steps once, and record only a finding")
     parser.add_argument("--shorten", action="store_true", help="find the fewest of these steps with the same finding")
     parser.add_argument("--without-repair", action="store_true", help="use a third lab, and end at the first finding")
     given = parser.parse_args()
+    try:
+        steps = histories.parsed(given.steps)
+    except ValueError as error:
+        parser.error(str(error))
     kind, own = (UnrepairedLab, "unrepaired") if given.without_repair else (LabInUse, given.engine)
     saved = kind.named(own, given.engine)
-    if not given.steps:
+    with only_soak_of(own):
+        if steps:
+            return int(bool(repeated(saved, given.engine, steps, shorten=given.shorten)))
         most = 1 if given.without_repair else math.inf
         return int(soak_for(given.hours, saved, given.engine, given.seed, most_findings=most) > 0)
-    steps = histories.parsed(given.steps)
+
+
+@contextlib.contextmanager
+def only_soak_of(own: str) -> t.Iterator[None]:
+    """The lab has the same name in each checkout, and a soak begins by removing it."""
+    with Path(f"/run/lock/fraiseql-resilience-soak-{own}").open("a", encoding="utf-8") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise SystemExit(f"Another soak uses the lab soak-{own}. Next: wait for its end.") from None
+        yield
+
+
+def repeated(saved: SavedLab, engine: str, steps: list[Step], *, shorten: bool) -> list[Finding]:
     product, found = record.product(), alone(saved, steps)
     if any(one.kind != record.BROKEN_LAB for one in found):
         record.add({
-            "engine": given.engine, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
+            "engine": engine, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
             "findings": [one._asdict() for one in found],
         })  # fmt: skip
-    if found and given.shorten:
+    if found and shorten:
         steps = histories.shortest(steps, lambda fewer: found[0].kind in {one.kind for one in alone(saved, fewer)})
         print(f"The shortest steps: {histories.written(steps)}")
-    return int(bool(found))
+    return found
 
 
 def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_findings: float) -> int:
@@ -91,8 +111,8 @@ def alone(saved: SavedLab, steps: list[Step]) -> list[Finding]:
 
 @contextlib.contextmanager
 def started(saved: SavedLab) -> t.Iterator[Soak]:
-    saved.ensure()
     try:
+        saved.ensure()
         with with_tellers(saved.restore()) as soak:
             yield soak
     finally:

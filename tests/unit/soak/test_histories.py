@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import re
+
+import pytest
 from histories import ROUNDS, drawn, parsed, shortest, written
 
 
@@ -27,3 +30,12 @@ def test_steps_that_a_finding_does_not_need_are_left_out() -> None:
     steps = parsed("client report; +3 off primary; +5 freeze store; +1 failover; wait; +10 thaw store")
     fewest = shortest(steps, lambda some: {"off", "failover"} <= {step.verb for step in some})
     assert written(fewest) == "+3 off primary; +6 failover"
+
+
+@pytest.mark.parametrize(
+    "step",
+    ["of primary", "off", "off pg-a1", "+3", "+3s failover", "switchover far", "restore", "part near", "crash region"],
+)
+def test_a_step_that_cannot_be_played_is_refused_before_a_lab_starts(step: str) -> None:
+    with pytest.raises(ValueError, match=re.escape(f"'{step}'")):
+        parsed(f"wait; {step}")
