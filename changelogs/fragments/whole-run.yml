@@ -40,6 +40,9 @@ bugfixes:
   - >-
     detect, rejoin - if a replaced primary runs alone and no standby confirms its commits, the printed commands lead back to the newest
     history. While a standby had that history, rejoin took the primary for one that acknowledges commits, and printed no command.
+  - >-
+    restore, status, verify, rejoin - after a restore to a point before the last promotion, backups of the abandoned history no longer
+    count, and gaps in the new timeline are found. PostgreSQL's history file then names a parent that the recovery never reached.
 security_fixes:
   - >-
     The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,

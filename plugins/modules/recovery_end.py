@@ -169,8 +169,8 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
         result["ended_at"] = dataclasses.asdict(switch := last_switch(history))
         # An earlier run may have left the target's timeline too soon, and this run has followed its new timeline.
         if target_lsn is not None and target_lsn == received_wal.demanded():
-            wanted = received_wal.demanded_timeline()
-            switch = next((one for one in parse_history(history) if one.parent == wanted), switch)
+            wanted = received_wal.demanded_timeline() or 0
+            switch = next((one for one in reversed(parse_history(history)) if one.parent <= wanted), switch)
     if target_lsn is not None and (switch is None or not reached(switch, target_lsn=target_lsn)):
         where = "on timeline 1" if switch is None else f"at {switch.lsn} ({switch.reason})"
         raise UnknownError(

@@ -93,6 +93,26 @@ def test_a_second_restore_goes_to_the_history_of_its_time(fresh_lab: Lab, tmp_pa
     assert everywhere(lab, "early wanted")
 
 
+def test_a_restore_to_a_point_before_a_switchover_abandons_the_backups_between(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, old = fresh_lab, fresh_lab.primary
+    noted(lab, "early")
+    lab.sql(old, "SELECT pg_create_restore_point('early')")
+    # The abandoned backup then ends at a higher position than the one after the restore.
+    for _segment in range(12):
+        noted(lab, "abandoned")
+        lab.sql(old, "SELECT pg_switch_wal()")
+    lab.said("repo-a", "cd / && runuser -u postgres -- pgbackrest --stanza=lab --repo=1 --start-fast backup")
+    passed(lab, "switchover", tmp_path)
+    said = passed(lab, "restore", tmp_path, restore_type="name", restore_target="early").said
+    assert "along timeline 2" in said
+    passed(lab, "status", tmp_path)
+
+    wanted = noted(lab, "wanted")
+    noted(lab, "mistake")
+    passed(lab, "restore", tmp_path, restore_type="time", restore_target=wanted)
+    assert everywhere(lab, "early wanted")
+
+
 @pytest.mark.reported("restores-5")
 def test_the_object_store_and_the_inventory_are_enough(fresh_lab: Lab, tmp_path: Path) -> None:
     lab = fresh_lab

@@ -32,13 +32,20 @@ class TimelineSwitch:
 
 
 def parse_history(text: str) -> list[TimelineSwitch]:
-    """Parse a timeline's history, oldest switch first. Source: ``readTimeLineHistory`` in PostgreSQL's code."""
-    switches = []
+    """Parse a timeline's history, oldest switch first. Source: ``readTimeLineHistory`` in PostgreSQL's code.
+
+    The file names the timeline that a recovery aimed at as the parent, even if the recovery ended before that timeline
+    began. The result leaves such timelines out, and has the true parent.
+    """
+    switches: list[TimelineSwitch] = []
     for line in text.splitlines():
         if not line.strip() or line.lstrip().startswith("#"):
             continue
-        parent, lsn, *reason = line.split(None, 2)
-        switches.append(TimelineSwitch(int(parent), lsn, reason[0].strip() if reason else ""))
+        number, lsn, *reason = line.split(None, 2)
+        parent = int(number)
+        while switches and lsn_number(switches[-1].lsn) > lsn_number(lsn):
+            parent = switches.pop().parent
+        switches.append(TimelineSwitch(parent, lsn, reason[0].strip() if reason else ""))
     return switches
 
 

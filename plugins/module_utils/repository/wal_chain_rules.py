@@ -15,7 +15,8 @@ import re
 import typing as t
 from dataclasses import dataclass, field
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import recovery_end
 
 #: Default size of a segment in bytes.
 SEGMENT_SIZE = 16 * 1024 * 1024
@@ -25,7 +26,7 @@ SEGMENT_SIZE = 16 * 1024 * 1024
 ARCHIVED = re.compile(r"[0-9A-F]{24}-[0-9a-f]{40}(\.[a-z0-9]+)?\Z")
 _FILE = re.compile(r"([0-9A-F]{24})(\.partial)?(?:-([0-9a-f]{40}))?(?:\.(?:gz|lz4|zst|bz2))?\Z")
 _HISTORY = re.compile(r"([0-9A-F]{8})\.history\Z")
-_HISTORY_LINE = re.compile(r"\s*(\d+)\s+([0-9A-Fa-f]+)/([0-9A-Fa-f]+)")
+_HISTORY_LINE = re.compile(r"\s*\d+\s+[0-9A-Fa-f]{1,8}/[0-9A-Fa-f]{1,8}")
 
 
 @dataclass(frozen=True)
@@ -301,10 +302,5 @@ def segment_name(timeline: int, segment: int, segment_size: int = SEGMENT_SIZE) 
 
 def parse_history(text: str) -> list[Fork]:
     """Parse a timeline's history file: its ancestors, oldest first, and the LSN where each one ends."""
-    forks = []
-    for line in text.splitlines():
-        match = _HISTORY_LINE.match(line)
-        if match is not None:
-            parent, high, low = match.groups()
-            forks.append(Fork(int(parent), (int(high, 16) << 32) + int(low, 16)))
-    return forks
+    sound = "\n".join(found[0] for found in map(_HISTORY_LINE.match, text.splitlines()) if found)
+    return [Fork(one.parent, lsn_number(one.lsn)) for one in recovery_end.parse_history(sound)]

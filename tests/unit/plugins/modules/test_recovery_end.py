@@ -95,6 +95,18 @@ def test_a_later_timeline_does_not_reach_a_position_that_an_earlier_run_has_miss
     assert unfenced.called is reached
 
 
+def test_a_later_timeline_does_not_reach_a_timeline_that_an_earlier_run_has_missed(
+    member: replay.Member, ended: t.Any, required: Path
+) -> None:
+    ended(4)
+    required.write_text(json.dumps({"require_lsn": "0/6000000", "timeline": 2}))
+    with (
+        mock.patch.object(replay, "read_history", return_value="1\t0/5000148\n2\t0/4000000\n3\t0/7000000\n"),
+        pytest.raises(UnknownError, match="ended at 0/4000000"),
+    ):
+        recovery_end.end_recovery(member, "0/6000000", 1)
+
+
 def test_the_end_is_returned_with_its_proof(member: replay.Member, ended: t.Callable[..., None]) -> None:
     ended(2)
     result = recovery_end.end_recovery(member, "0/5000148", 1)

@@ -26,6 +26,20 @@ def test_the_history_begins_with_the_oldest_timeline() -> None:
     assert recovery_end.last_switch(HISTORY) == last
 
 
+@pytest.mark.parametrize(
+    ("written", "path"),
+    [
+        ("1 0/10; 3 0/50; 4 0/20", "1 0/10; 3 0/20"),
+        ("1 0/30; 2 0/40; 3 0/50; 4 0/20; 5 0/60", "1 0/20; 5 0/60"),
+        ("1 0/30; 2 0/20; 3 0/40; 4 0/10", "1 0/10"),
+        ("1 0/30; 2 0/30", "1 0/30; 2 0/30"),
+    ],
+)
+def test_timelines_that_a_recovery_did_not_reach_are_no_ancestors(written: str, path: str) -> None:
+    switches = recovery_end.parse_history(written.replace(";", "\n"))
+    assert "; ".join(f"{one.parent} {one.lsn}" for one in switches) == path
+
+
 def test_a_line_without_a_reason_is_read() -> None:
     assert recovery_end.last_switch("1\t0/3000060\n").reason == ""
 

@@ -63,6 +63,13 @@ def test_missing_first_segments_are_a_gap() -> None:
     assert (reach.missing, bool(reach.reason)) == ("000000010000000000000003", True)
 
 
+def test_a_gap_is_found_after_a_restore_that_aimed_at_a_later_timeline() -> None:
+    files = archived(1, *range(1, 9)) | archived(2, 9) | archived(3, 3, *range(5, 12))
+    chain = wal_chain_rules.walk(1, files, {2: "1 0/90000A0", 3: "1 0/90000A0\n2 0/3000100"})
+    assert chain.reach(3, 1, 2 * MB16).missing == chain.name(3, 4)
+    assert chain.reach(3, 1, 6 * MB16).reason, "a backup of the abandoned part leads nowhere"
+
+
 def test_the_fork_comes_from_the_new_timelines_history() -> None:
     history = f"1\t{lsn_text(5 * MB16 + 100)}\tno recovery target specified\n"
     files = archived(1, 1, 2, 3, 4, 5, 6, 7) | archived(2, 5, 6) | {"00000002.history": 2000}
