@@ -9,6 +9,7 @@ import typing as t
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import history_rules, wal_chain_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import End
@@ -52,6 +53,8 @@ class Archive:
 FIRST = Line({1: 1, 2: 2, 3: 3, 4: 4})
 RESTORED = (FIRST, Line({2: 5, 3: 6}, (1, 2)))
 SWITCHED = (FIRST, Line({5: 5, 6: 6}, (1, 5)))
+#: Timelines 1 and 2 were written at the same time, until hour 4. Then a restore went back to before their fork.
+TWO_ABANDONED = (FIRST, Line({3: 2.5, 4: 5, 5: 6}, (1, 3)), Line({2: 7}, (1, 2)))
 
 
 @pytest.mark.parametrize(
@@ -67,11 +70,20 @@ SWITCHED = (FIRST, Line({5: 5, 6: 6}, (1, 5)))
         pytest.param((FIRST, Line({2: 5, 3: 6}, (1, 2), arrival=9)), 2, 5.5, 2, id="archived late"),
         pytest.param((FIRST, Line({2: 2.5}, (1, 2))), 1, 3.5, 1, id="promoted by mistake"),
         pytest.param((FIRST, Line({2: 2.5}, (1, 2)), Line({5: 5}, (1, 5))), 3, 4.5, 3, id="mistake, then switchover"),
+        pytest.param(TWO_ABANDONED, 3, 5.5, 2, id="the replaced primary had stopped"),
+        pytest.param((FIRST, Line({3: 2.5}, (1, 3)), TWO_ABANDONED[2]), 3, 3.5, 1, id="the mistake had ended"),
     ],
 )
 def test_a_time_means_the_history_of_that_time(lines: tuple[Line], current: int, hour: float, expected: int) -> None:
     archive = Archive(*lines)
     assert history_rules.timeline_at(hour * HOUR, current, archive.chain, archive) == expected
+
+
+@pytest.mark.parametrize("hour", [3.5, 6.5])
+def test_a_person_chooses_between_two_abandoned_histories_of_one_time(hour: float) -> None:
+    archive = Archive(*TWO_ABANDONED)
+    with pytest.raises(InputError, match="timelines 1 and 2"):
+        history_rules.timeline_at(hour * HOUR, 3, archive.chain, archive)
 
 
 def test_the_end_of_a_timeline_is_read_if_its_wal_arrived_after_its_time() -> None:
