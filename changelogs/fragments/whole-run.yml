@@ -44,8 +44,8 @@ bugfixes:
     restore, status, verify, rejoin - after a restore to a point before the last promotion, backups of the abandoned history no longer
     count, and gaps in the new timeline are found. PostgreSQL's history file then names a parent that the recovery never reached.
   - >-
-    restore, restore_table - a time after a failover no longer leads to the replaced primary's history, if a restore has abandoned both. If
-    both primaries wrote at that time, the run asks for the timeline.
+    restore, restore_table - a time after a failover no longer leads to the replaced primary's history, if a restore has abandoned both. The
+    run asks for the timeline.
 security_fixes:
   - >-
     The answer of a host can no longer set variables through facts or through AWX's artifacts, choose an argument of the escrow command,

@@ -63,7 +63,8 @@ def old_faults_found(recorded: t.Sequence[Row]) -> dict[str, bool]:
     """By old fault: whether its last try has shown it in time, with steps that had no finding when they last ran
     with the repair.
     """
-    clean = {(row["engine"], row["steps"]): not row["findings"] for row in recorded if "old_fault" not in row}
+    drawn = [row for row in recorded if "old_fault" not in row and row["seed"] is not None]
+    clean = {(row["engine"], row["steps"]): not row["findings"] for row in drawn}
     return {
         row["old_fault"]: row["shown"]
         and row["minutes"] <= OLD_FAULT_MINUTES

@@ -56,7 +56,9 @@ def main() -> int:
 @contextlib.contextmanager
 def only_soak_of(own: str) -> t.Iterator[None]:
     """The lab has the same name in each checkout, and a soak begins by removing it."""
-    with Path(f"/run/lock/fraiseql-resilience-soak-{own}").open("a", encoding="utf-8") as lock:
+    path = Path(f"/run/lock/fraiseql-resilience-soak-{own}")
+    # The file may belong to another user.
+    with path.open("r" if path.exists() else "a", encoding="utf-8") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
@@ -66,7 +68,7 @@ def only_soak_of(own: str) -> t.Iterator[None]:
 
 def repeated(saved: SavedLab, engine: str, steps: list[Step], *, shorten: bool) -> list[Finding]:
     product, found = record.product(), alone(saved, steps)
-    if any(one.kind != record.BROKEN_LAB for one in found):
+    if any(one.kind != record.BROKEN_LAB for one in found) and record.product() == product:
         record.add({
             "engine": engine, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
             "findings": [one._asdict() for one in found],

@@ -70,7 +70,7 @@ def judge(target: Target, current: int | None, held: Holdings, wal: Wal | None) 
 def timeline_at(moment: float, current: int, chain: Chain, wal: Wal) -> int:
     """Return the timeline along which a recovery finds the data as clients saw them at ``moment``.
 
-    :raises InputError: two primaries wrote at that time, and a restore has abandoned both histories.
+    :raises InputError: two primaries have written, and a restore has abandoned both histories.
     """
     path = dict(chain.lineage(current))
     begun = (number for number in sorted(chain.timelines, reverse=True) if _begun(moment, number, chain, wal))
@@ -81,21 +81,21 @@ def timeline_at(moment: float, current: int, chain: Chain, wal: Wal) -> int:
         if own is not None and (
             own == current or _commits_after(min(moment, chain.timelines[then].first_time), own, wal)
         ):
-            then = _of_two(moment, own, then, current, chain, wal)
+            if _is_contested(moment, own, then, current, chain, wal):
+                _demand_one(Target("time", window_rules.target_time(moment)), current, [own, then])
+            then = own
     if then == current or _commits_after(moment, then, wal):
         return then
     return _heir(then, current, chain, wal) or then
 
 
-def _of_two(moment: float, parent: int, child: int, current: int, chain: Chain, wal: Wal) -> int:
-    """The parent went on beside its child: after a promotion by mistake, or as a primary that was replaced."""
+def _is_contested(moment: float, parent: int, child: int, current: int, chain: Chain, wal: Wal) -> bool:
+    """Whether the archive cannot show that the child was the mistake. The parent may have been a replaced primary."""
     left, fork = (dict(chain.lineage(number)).get(parent) for number in (current, child))
-    if left is None or fork is None or left > fork:
-        return parent
-    both = [parent, child]
-    written = [one for one in both if _commits_after(moment, one, wal) or _heir(one, current, chain, wal)]
-    _demand_one(Target("time", window_rules.target_time(moment)), current, written or both)
-    return written[0]
+    if left is None or fork is None or not left <= fork <= (wal.end(parent).commit_lsn or 0):
+        return False
+    child_went_on = _commits_after(moment, child, wal) or _heir(child, current, chain, wal) is not None
+    return child_went_on or not _commits_after(moment, parent, wal)
 
 
 def _begun(moment: float, number: int, chain: Chain, wal: Wal) -> bool:

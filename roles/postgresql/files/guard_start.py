@@ -13,7 +13,7 @@ this program asks the other members, pg_receivewal and each repository, all at t
   history_rules.have_spoken. So a cluster that was completely off comes back by itself, whichever host is first.
 - Otherwise a person or a playbook wants the start, and hosts that do not answer do not prevent it.
 
-A newer timeline, or more WAL, also prevents later starts at which its host no longer answers.
+A newer timeline, or more WAL, also prevents later starts at which its host is silent, or has lost that WAL.
 A restore chooses its own history, so its timeline is not compared. Before a start of Patroni, only an old disk counts.
 """
 
@@ -144,8 +144,11 @@ def refusal_of_patroni(member: Member, given: argparse.Namespace) -> str:
 def objections(member: Member, witnesses: Witnesses, rule: t.Callable[[Witnesses], Witnesses]) -> Witnesses:
     """The witnesses that ``rule`` holds against a start: those of now, or else those of an earlier start."""
     found = rule(witnesses)
-    if witnesses and not found and (found := rule(remembered(member))):
-        say(f"{Path(member['data_dir'], OBJECTIONS)} has answers to an earlier start, and they still count")
+    if witnesses and not found:
+        # A promotion since then settles it: Patroni lets the member follow its successor.
+        found = rule([one for one in remembered(member) if not history_rules.newer(one.timeline or 0, witnesses)])
+        if found:
+            say(f"{Path(member['data_dir'], OBJECTIONS)} has answers to an earlier start, and they still count")
     remember(member, found)
     return found
 

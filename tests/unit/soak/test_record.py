@@ -17,7 +17,16 @@ LOST = [{"kind": "lost", "transfers": 7}, {"kind": "wrong verdict", "transfers":
 
 def row(**changes: t.Any) -> Row:
     steps = "client report; off primary; failover; wait; on primary"
-    return {"engine": "manual", "product": "new", "steps": steps, "counted": 2, "minutes": 5, "findings": [], **changes}
+    return {
+        "seed": 1,
+        "engine": "manual",
+        "product": "new",
+        "steps": steps,
+        "counted": 2,
+        "minutes": 5,
+        "findings": [],
+        **changes,
+    }
 
 
 def test_steps_count_in_a_row_after_the_last_repair_and_only_with_both_engines() -> None:
@@ -37,6 +46,7 @@ def test_steps_count_in_a_row_after_the_last_repair_and_only_with_both_engines()
         ({"shown": False}, {}, False),
         ({}, {"findings": LOST}, False),
         ({}, {"steps": "switchover"}, False),
+        ({}, {"seed": None}, False),
     ],
 )
 def test_an_old_fault_counts_if_only_its_repair_makes_the_difference(tried: Row, repaired: Row, found: bool) -> None:

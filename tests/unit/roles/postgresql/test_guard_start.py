@@ -241,9 +241,12 @@ def test_a_start_ends_the_memory_of_a_refusal(guard: Guard, way: str) -> None:
     assert guard.start()[0] == 0
 
 
-def test_an_old_disk_that_has_not_followed_its_leader_yet_stays_refused(guard: Guard, agent: t.Any) -> None:
-    guard.rounds, guard.their_lsn = [(9, None, 0, 0), (10, None, 0, 0)], 0x3000108
-    assert [guard.start(port, "--patroni")[0] for port in (1, agent(200).port, 1)] == [1, 0, 1]
+@pytest.mark.parametrize(("later", "code"), [(SILENT, 1), ((10, None, 0, 0), 0)])
+def test_an_old_disk_of_patroni_starts_only_beside_a_successor(
+    guard: Guard, agent: t.Any, later: t.Any, code: int
+) -> None:
+    guard.rounds, guard.their_lsn = [(9, None, 0, 0), later], 0x3000108
+    assert [guard.start(port, "--patroni")[0] for port in (1, agent(200).port, 1)] == [1, 0, code]
 
 
 def test_a_damaged_memory_is_named(guard: Guard) -> None:

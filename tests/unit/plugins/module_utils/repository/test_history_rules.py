@@ -70,7 +70,7 @@ TWO_ABANDONED = (FIRST, Line({3: 2.5, 4: 5, 5: 6}, (1, 3)), Line({2: 7}, (1, 2))
         pytest.param((FIRST, Line({2: 5, 3: 6}, (1, 2), arrival=9)), 2, 5.5, 2, id="archived late"),
         pytest.param((FIRST, Line({2: 2.5}, (1, 2))), 1, 3.5, 1, id="promoted by mistake"),
         pytest.param((FIRST, Line({2: 2.5}, (1, 2)), Line({5: 5}, (1, 5))), 3, 4.5, 3, id="mistake, then switchover"),
-        pytest.param(TWO_ABANDONED, 3, 5.5, 2, id="the replaced primary had stopped"),
+        pytest.param((FIRST, SWITCHED[1]._replace(arrival=3.99), TWO_ABANDONED[2]), 3, 5.5, 2, id="a slow clock"),
         pytest.param((FIRST, Line({3: 2.5}, (1, 3)), TWO_ABANDONED[2]), 3, 3.5, 1, id="the mistake had ended"),
     ],
 )
@@ -79,7 +79,7 @@ def test_a_time_means_the_history_of_that_time(lines: tuple[Line], current: int,
     assert history_rules.timeline_at(hour * HOUR, current, archive.chain, archive) == expected
 
 
-@pytest.mark.parametrize("hour", [3.5, 6.5])
+@pytest.mark.parametrize("hour", [3.5, 4.5, 6.5])
 def test_a_person_chooses_between_two_abandoned_histories_of_one_time(hour: float) -> None:
     archive = Archive(*TWO_ABANDONED)
     with pytest.raises(InputError, match="timelines 1 and 2"):
