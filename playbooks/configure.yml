@@ -65,17 +65,10 @@
         - resilience_approval_mode | default('none') == 'none'
 
     - name: Record a new resilience_protection for later recoveries
+      ansible.builtin.include_tasks: tasks/commits_updated.yml
+      vars:
+        observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
       when: not ansible_check_mode and cluster.engine == 'manual'
-      block:
-        - name: Read whether the primary commits without a standby
-          fraiseql.resilience.cluster_info:
-          register: cluster
-
-        - name: Record whether the primary commits without a standby
-          ansible.builtin.include_tasks: tasks/commits_protected.yml
-          vars:
-            observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
-          when: cluster.primary is not none
 
 # All hosts keep their new files by now. With its old files, the old primary could not follow the new one.
 - name: Restart the primary as a standby through a switchover

@@ -268,17 +268,10 @@
           - {dest: "{{ __resilience_layout_file }}", content: "{{ __resilience_layout | to_json }}\n"}
 
     - name: Protect commits again if a recovery let them go on without a standby
+      ansible.builtin.include_tasks: tasks/commits_updated.yml
+      vars:
+        observers: ["{{ inventory_hostname }}"]
       when: not ansible_check_mode and resilience_ha_engine == 'manual'
-      block:
-        - name: Read whether the primary commits without a standby
-          fraiseql.resilience.cluster_info:
-          register: cluster
-
-        - name: Let commits wait for a synchronous standby if one streams
-          ansible.builtin.include_tasks: tasks/commits_protected.yml
-          vars:
-            observers: ["{{ inventory_hostname }}"]
-          when: cluster.primary is not none
 
 - name: Report clusters without monitoring
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"

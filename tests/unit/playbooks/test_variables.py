@@ -7,6 +7,7 @@ priority.
 
 from __future__ import annotations
 
+import re
 import typing as t
 from pathlib import Path
 
@@ -73,6 +74,18 @@ def test_tasks_on_the_control_node_do_not_become_root() -> None:
 @pytest.mark.parametrize("path", FILES, ids=lambda path: str(path.relative_to(PLAYBOOKS).with_suffix("")))
 def test_no_passed_variable_hides_a_result(path: Path) -> None:
     assert hidden(path) == []
+
+
+def test_no_block_overwrites_a_variable_of_its_own_condition() -> None:
+    """Ansible evaluates the condition for each task, and a task that it skips registers a result, too."""
+    found = [
+        f"{block['name']}: {task['register']}"
+        for path in [*FILES, *PLAYBOOKS.parent.glob("roles/*/tasks/*.yml")]
+        for block in tasks_in(yaml.safe_load(path.read_text(encoding="utf-8")))
+        for task in tasks_in(block.get("block"))
+        if "register" in task and re.search(rf"(?<![\w.]){task['register']}\b", str(block.get("when", "")))
+    ]
+    assert found == []
 
 
 def test_a_variable_that_hides_a_result_is_found(tmp_path: Path) -> None:
