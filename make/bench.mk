@@ -16,7 +16,7 @@ BUSY ?=
 ONLY ?=
 # ONLY=reported and ONLY=missing_parts take about 35 minutes each, on two labs. Each of their tests starts from a saved lab.
 # Measurements that need no lab of `make drill`.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow imports newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption lab_from_copy reported missing_parts switchover_obstacles soak old_faults
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption lab_from_copy reported missing_parts switchover_obstacles soak old_faults
 
 .PHONY: bench
 

@@ -1,10 +1,5 @@
-# Acknowledge an alert: silence it in Alertmanager for 30 minutes. Alertmanager still sends all other alerts.
-#
-#   ansible-playbook fraiseql.resilience.acknowledge -e resilience_cluster=orders
-#   … -e resilience_alert=NoPrimary            needed if several alerts fire
-#   … -e resilience_requester=anna             your name, if several people share the login
-#
-# Run it again to extend the silence. If the alert still fires when the silence ends, Alertmanager sends notifications again.
+---
+# Purpose, examples and inputs: acknowledge.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 

@@ -1,8 +1,5 @@
 ---
-# Undo the adoption of a cluster: restore its earlier configuration, and stop the collection's services on members and repository host.
-# Data and backups stay, and no member restarts. First move the clients away from the gateways, which then find no primary.
-#
-#   ansible-playbook fraiseql.resilience.adoption_undo -e resilience_cluster=orders -e resilience_confirm=orders
+# Purpose, examples and inputs: adoption_undo.meta.yml
 - name: Check that the undo of the adoption is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,11 +1,5 @@
 ---
-# Report how long the service was available in a period: a page for people, and JSON for programs. Nothing is changed on any host.
-#
-#   ansible-playbook fraiseql.resilience.availability_report -e resilience_cluster=orders -e resilience_report_month=2026-11
-#   …                                                        without a month: the last 30 days
-#   … -e resilience_report_directory=/srv/reports
-#
-# This playbook succeeds even if the report's verdict is failed. Read the verdict in the report.
+# Purpose, examples and inputs: availability_report.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 

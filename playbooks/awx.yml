@@ -1,11 +1,5 @@
 ---
-# Create the job templates, approval workflows and schedules of this collection in AWX, Tower or Ansible Automation Platform. Run it again
-# after an update of the collection: it changes only what differs.
-#
-#   ansible-playbook fraiseql.resilience.awx -e resilience_cluster=orders -e @awx.yml --ask-vault-pass
-#
-# docs/awx.md shows the file awx.yml. This playbook needs the collection awx.awx. The objects are in awx/controller/objects.yml, in the
-# variables of the collection infra.aap_configuration.
+# Purpose, examples and inputs: awx.meta.yml
 - name: Create the job templates, workflows and schedules in AWX
   hosts: localhost
   gather_facts: false

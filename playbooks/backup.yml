@@ -1,11 +1,5 @@
 ---
-# Take one backup now, in addition to those of the timers. It is verified and recorded in the catalogue like them.
-#
-#   ansible-playbook fraiseql.resilience.backup -e resilience_cluster=orders
-#   … -e resilience_backup_type=full -e resilience_backup_repo=2        (default: incr, repository 1)
-#
-# The repository host takes the backup by itself, and continues if this playbook is cancelled. No backup is removed, so no confirmation is
-# needed. --check shows the backup that would be taken. The playbook fails unless the backup's verdict is passed.
+# Purpose, examples and inputs: backup.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

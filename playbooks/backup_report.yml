@@ -1,12 +1,5 @@
 ---
-# Report the backups, verifications and restore tests of a month: a page for people, and JSON for programs. Nothing is changed on any
-# host.
-#
-#   ansible-playbook fraiseql.resilience.backup_report -e resilience_cluster=orders -e resilience_report_month=2026-11
-#   …                                                  without a month: the last 30 days
-#   … -e resilience_report_directory=/srv/reports
-#
-# This playbook succeeds even if the report's verdict is failed. Read the verdict in the report.
+# Purpose, examples and inputs: backup_report.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

@@ -1,13 +1,5 @@
 ---
-# Learn the usual values of the health checks from the last weeks, without incidents. Each member and observer gets limits for each hour
-# of the week.
-#
-#   ansible-playbook fraiseql.resilience.baseline -e resilience_cluster=orders -e resilience_confirm=orders
-#   … -e resilience_rebase=true         replace the old baseline, after the service was made faster or slower on purpose
-#   … -e resilience_baseline_weeks=2
-#   … -e '{"resilience_incidents": [{"begin_utc": "2026-11-26T18:00:00Z", "end_utc": "2026-11-26T18:20:00Z"}]}'
-#                                       instead of the times in which observers saw transactions fail
-#   … --check --diff                    show the new limits; nothing is changed
+# Purpose, examples and inputs: baseline.meta.yml
 - name: Check resilience_confirm and group the cluster's hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

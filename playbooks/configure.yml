@@ -1,16 +1,5 @@
 ---
-# Change the configuration of a cluster. If a check fails, every host returns to its old configuration.
-#
-#   ansible-playbook fraiseql.resilience.configure -e resilience_cluster=orders --check --diff               # the plan, and the drift
-#   ansible-playbook fraiseql.resilience.configure -e resilience_cluster=orders -e resilience_confirm=orders
-#
-# With --check -e resilience_configure_report=true, an alert names the hosts that differ from the inventory.
-#
-# With -e postgresql_restart_allowed=true, members also restart if their new settings need it: first the standbys, one after the other, then
-# the primary through a switchover.
-#
-# Each host keeps its old files until the checks have passed on all hosts. If a check fails, or if the run or the control node stops, the
-# hosts restore their old files at a deadline.
+# Purpose, examples and inputs: configure.meta.yml
 - name: Check that the configuration change is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,10 +1,5 @@
 ---
-# Check the continuity plan against the inventory, the repositories and the signed evidence. Print each contradiction and each promise
-# without proof, and write the plan as one page. Nothing is changed on any host.
-#
-#   ansible-playbook -i inventory.yml fraiseql.resilience.continuity          # reads continuity.yml beside the inventory
-#   … -e resilience_continuity_file=plans/orders.yml -e resilience_report_directory=/srv/reports
-#   … -e resilience_continuity_strict=true                                    # also fail for a promise without proof
+# Purpose, examples and inputs: continuity.meta.yml
 - name: Check the continuity plan
   hosts: localhost
   gather_facts: false

@@ -1,11 +1,5 @@
 ---
-# Negative controls: prove that each check can fail. A check passes first, then a fault is injected, and the check must fail and name the
-# damaged part (a WAL segment or a host). Only for the lab.
-#
-#   ansible-playbook fraiseql.resilience.controls -e resilience_cluster=lab -e resilience_confirm=lab
-#   … -e '{"resilience_controls": ["wal_gap", "wrong_key"]}'
-#
-# If this run is killed, its faults end by themselves within five minutes.
+# Purpose, examples and inputs: controls.meta.yml
 - name: Check that the cluster is healthy, and start the probe clients
   ansible.builtin.import_playbook: drills/begin.yml
   vars:

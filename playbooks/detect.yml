@@ -1,12 +1,5 @@
-# Detect the cluster's problem, its severity, and the runbook for it. Nothing is changed.
-#
-#   ansible-playbook fraiseql.resilience.detect -e resilience_cluster=orders
-#   … -e resilience_detection_within=30        repeat for up to 30 s, until a runbook matches
-#   … -e resilience_detection_file=detected.json
-#   … -e resilience_severity=sev1              set the severity; a lower one than detected needs resilience_severity_reason
-#   … -e resilience_budget_burn=20             the burn rate of the error budget, if you know it
-#
-# The playbook succeeds if it finds problems. It fails if no observer could read the cluster's state, or if it refuses the severity.
+---
+# Purpose, examples and inputs: detect.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 

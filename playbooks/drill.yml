@@ -1,9 +1,5 @@
 ---
-# Run a drill: clients write, a fault is injected, the playbooks for an emergency recover the cluster, and the result is judged. Each run
-# has one scenario:
-#
-#   ansible-playbook fraiseql.resilience.drill -e resilience_cluster=lab -e resilience_confirm=lab \
-#     -e resilience_scenario=planned_switchover
+# Purpose, examples and inputs: drill.meta.yml
 - name: Run the drill of the requested scenario
   ansible.builtin.import_playbook: >-
     drills/{{ ('by_hand' if by_hand else asked) if asked in own

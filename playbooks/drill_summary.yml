@@ -1,10 +1,5 @@
 ---
-# Summarise several drills in one table and one report. Fails unless all of them have passed.
-#
-#   ansible-playbook fraiseql.resilience.drill_summary -e resilience_cluster=lab -e resilience_evidence_series=<word>
-#
-# Run each drill with the same resilience_evidence_series. A drill that was killed counts as failed.
-# Nothing is changed in the cluster. The repository host gets a copy of the report.
+# Purpose, examples and inputs: drill_summary.meta.yml
 - name: Summarise the drills of a series
   hosts: localhost
   gather_facts: false

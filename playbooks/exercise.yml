@@ -1,11 +1,5 @@
 ---
-# Exercise the continuity plan. No exercise changes the database.
-#
-#   ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due, and the next drills
-#   … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
-#   … -e resilience_exercise=communication                                         # a real message to each contact
-#
-# docs/exercises.md lists the other variables.
+# Purpose, examples and inputs: exercise.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 

@@ -1,9 +1,5 @@
 ---
-# Failback: after a lost region has returned, make its members follow again, and switch the primary back to it without a failed
-# transaction. The target is the region of the repository host, or resilience_home_region.
-#
-#   ansible-playbook fraiseql.resilience.failback -e resilience_cluster=orders --check           # the plan
-#   ansible-playbook fraiseql.resilience.failback -e resilience_cluster=orders -e resilience_confirm=orders
+# Purpose, examples and inputs: failback.meta.yml
 - name: Check that the failback is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,12 +1,5 @@
 ---
-# Failover: the primary is lost. Fence it, promote the standby with the newest WAL, and protect the cluster again.
-#
-#   ansible-playbook fraiseql.resilience.failover -e resilience_cluster=orders --check           # the plan
-#   ansible-playbook fraiseql.resilience.failover -e resilience_cluster=orders -e resilience_confirm=orders
-#
-# If a whole region is lost, name it with resilience_lost_region. With resilience_accept_loss, give the reason why rows that only this
-# region had may be lost. No standby is promoted before the old primary is fenced, unless two people approved resilience_accept_unfenced.
-# No standby is promoted while confirmed WAL is missing.
+# Purpose, examples and inputs: failover.meta.yml
 - name: Check that the failover is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,12 +1,5 @@
 ---
-# Show the status of many clusters on one page, sorted by what needs attention first. Each cluster gets the checks of the playbook status.
-#
-#   ansible-playbook fraiseql.resilience.fleet_status --forks 25
-#   … -e resilience_clusters=orders,shop_*      only these clusters; all by default
-#   … -e resilience_fleet_directory=pages       where fleet-status.html and fleet-status.json go; the evidence directory by default
-#   … -e resilience_fleet_task_timeout=600      seconds that a host has for each task; 300 by default
-#
-# The playbook fails unless every cluster has passed. A cluster that cannot be read is unknown.
+# Purpose, examples and inputs: fleet_status.meta.yml
 - name: Choose the clusters and their hosts
   hosts: localhost
   gather_facts: false

@@ -1,7 +1,5 @@
 ---
-# Show which encryption key each backup needs, and check that this key is in escrow. Nothing is changed, and no passphrase is shown.
-#
-#   ansible-playbook fraiseql.resilience.keys -e resilience_cluster=orders
+# Purpose, examples and inputs: keys.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

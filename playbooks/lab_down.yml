@@ -1,7 +1,5 @@
 ---
-# Remove everything that lab_up created, also after a run of lab_up that was killed. The image stays, unless lab_remove_image is true.
-#
-#   ansible-playbook fraiseql.resilience.lab_down
+# Purpose, examples and inputs: lab_down.meta.yml
 - name: Remove the lab from this machine
   hosts: localhost
   connection: local

@@ -1,10 +1,5 @@
 ---
-# Repair the lab after a drill that failed or was killed: end every fault, switch every host on, and see what is still wrong.
-#
-#   ansible-playbook -i .lab/inventory.yml fraiseql.resilience.lab_repair -e resilience_cluster=lab
-#
-# This playbook does not move the primary or restore data. <lab_directory>/condition.json says whether the cluster is healthy, which
-# member is the primary, and what is wrong.
+# Purpose, examples and inputs: lab_repair.meta.yml
 - name: End the faults that this machine injected into the lab
   hosts: localhost
   connection: local

@@ -1,10 +1,5 @@
 ---
-# Create a lab on this machine: six hosts in containers, and an inventory for them.
-#
-#   ansible-playbook fraiseql.resilience.lab_up
-#   ansible-playbook -i .lab/inventory.yml fraiseql.resilience.site
-#
-# Run it again to replace what is missing: a lost host with its disks, or the rest of a run that was killed.
+# Purpose, examples and inputs: lab_up.meta.yml
 - name: Create and start the hosts of the lab
   hosts: localhost
   connection: local

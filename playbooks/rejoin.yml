@@ -1,11 +1,5 @@
 ---
-# Rejoin: make every member a streaming standby of the primary again. A new or empty host is set up and restored from the repository. A
-# member that was stopped cleanly follows without more work. A member whose history diverged is rewound, or restored if a rewind is not
-# possible. WAL that only this member has is kept. A host that an earlier run did not finish is finished, even if it streams.
-# If the primary lacks commits of a newer history, the playbook refuses, unless resilience_accept_loss gives the reason to lose them.
-#
-#   ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders --check             # the plan
-#   ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders -e resilience_confirm=orders
+# Purpose, examples and inputs: rejoin.meta.yml
 - name: Check that the rejoin is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

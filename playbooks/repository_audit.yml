@@ -1,10 +1,5 @@
 ---
-# Check whether the second repository would survive an attacker with the cluster's key, and whether it is complete. Nothing is changed.
-#
-#   ansible-playbook fraiseql.resilience.repository_audit -e resilience_cluster=orders
-#
-# Needs the key of the bucket's owner: resilience_s3_owner_key and resilience_s3_owner_secret. Only the control node uses it. A check that
-# cannot run is unknown, and the playbook fails unless the verdict is passed.
+# Purpose, examples and inputs: repository_audit.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

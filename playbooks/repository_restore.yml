@@ -1,13 +1,5 @@
 ---
-# Restore the objects of the second repository from their earlier versions, after an attacker has overwritten or deleted them.
-#
-#   ansible-playbook fraiseql.resilience.repository_restore -e resilience_cluster=orders --check            # the plan
-#   ansible-playbook fraiseql.resilience.repository_restore -e resilience_cluster=orders -e resilience_confirm=orders \
-#     -e '{"resilience_repository_before": "2026-11-26 09:41:07+00"}'
-#
-# First revoke the stolen key at the object store, or the attacker can continue. Needs the key of the bucket's owner:
-# resilience_s3_owner_key and resilience_s3_owner_secret. Only the control node uses it. The plan names the time of the first damage. The
-# playbook deletes no version of any object, so you can run it again with a better time. It does not change the cluster itself.
+# Purpose, examples and inputs: repository_restore.meta.yml
 - name: Check that recovering repository 2 is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

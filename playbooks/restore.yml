@@ -1,17 +1,5 @@
 ---
-# Restore the whole cluster to a point in time, or to the newest state in the repositories.
-#
-#   ansible-playbook fraiseql.resilience.restore -e resilience_cluster=orders -e resilience_restore_type=time \
-#     -e '{"resilience_restore_target": "2026-11-23 09:41:00+00"}' --check                       # the plan
-#   … -e resilience_confirm=orders                                                             # the restore
-#
-# resilience_restore_type is one of time, lsn, xid, name, immediate, default (the newest); with resilience_restore_exclusive
-# the target itself is left out. The old data stay beside the new ones until the playbook restore_commit removes them.
-#
-# One repository with the target is enough. Empty hosts are set up: members, repository host, gateways and the observer.
-#
-# If a whole region is lost with the repository host, name it with resilience_lost_region. With resilience_accept_loss, give the reason
-# why rows that had not reached the object store may be lost. The members of the other regions are then restored from the object store.
+# Purpose, examples and inputs: restore.meta.yml
 - name: Check that the restore is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

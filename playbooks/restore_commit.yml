@@ -1,7 +1,5 @@
 ---
-# Remove the old data that the playbook restore kept. Run this when you are sure that the restored data are right.
-#
-#   ansible-playbook fraiseql.resilience.restore_commit -e resilience_cluster=orders -e resilience_confirm=orders
+# Purpose, examples and inputs: restore_commit.meta.yml
 - name: Check that the removal of old data is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

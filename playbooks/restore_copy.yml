@@ -1,10 +1,5 @@
 ---
-# Run a read-only copy of the whole cluster as it was at an earlier time, for a person or a reporting tool. The cluster does not change.
-#
-#   ansible-playbook fraiseql.resilience.restore_copy -e resilience_cluster=orders -e resilience_copy_host=pg-b1 \
-#     -e 'resilience_restore_time="2026-12-18 16:18:57+00"'
-#
-# The copy ends after resilience_copy_hours (default: 4), or at once with -e resilience_copy_state=absent.
+# Purpose, examples and inputs: restore_copy.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

@@ -1,13 +1,5 @@
 ---
-# Restore tables to an earlier time, next to the current tables. The cluster continues to serve, and clients notice nothing.
-#
-#   ansible-playbook fraiseql.resilience.restore_table -e resilience_cluster=orders -e resilience_table=shop.public.invoices \
-#     -e 'resilience_restore_time="2026-12-18 16:18:57+00"' --check                             # check whether it can be restored
-#
-# Without --check, the repository host restores a temporary copy of the cluster, and the table appears as invoices_restored. The
-# output compares both tables, and has the SQL that merges or swaps them. Nothing is destroyed, so nothing is confirmed.
-# Several tables of one database are separated by commas; shop.public.* is a schema, and shop.*.* a database. If the time is not known,
-# -e resilience_restore_before=drop (or truncate, update, delete) finds the mistake in the WAL.
+# Purpose, examples and inputs: restore_table.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

@@ -1,11 +1,5 @@
 ---
-# Delete the repositories of an earlier encryption key when they are no longer needed.
-#
-#   ansible-playbook fraiseql.resilience.retire_repository_key -e resilience_cluster=orders -e resilience_retire_generation=1 --check
-#   … -e resilience_confirm=orders
-#
-# The playbook refuses this until the backups with the current key cover resilience_objectives.retention_days. Afterwards, remove the
-# passphrase from resilience_cipher_passphrases_old and run the playbook site. The passphrase may stay in escrow.
+# Purpose, examples and inputs: retire_repository_key.meta.yml
 - name: Check that retiring the encryption key is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,14 +1,5 @@
 ---
-# Change passwords while clients write. Two login roles take turns, so the earlier passwords work until no program uses them.
-#
-#   resilience_password_generation: 2
-#   resilience_replication_password, resilience_monitor_password, resilience_probe_password: the new ones
-#
-#   ansible-playbook fraiseql.resilience.rotate_passwords -e resilience_cluster=orders --check         # the plan
-#   … -e resilience_confirm=orders                                                               # the rotation
-#
-# The playbook site gives each program its new login. So it also applies all other changes of the inventory. If a run was killed, run it
-# again.
+# Purpose, examples and inputs: rotate_passwords.meta.yml
 - name: Check that the password rotation is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

@@ -1,13 +1,5 @@
 ---
-# List the runbooks, show one of them, show what it would do now, or run it.
-#
-#   ansible-playbook fraiseql.resilience.runbook                                                  # the list
-#   ansible-playbook fraiseql.resilience.runbook -e resilience_runbook=replay_paused              # what it says
-#   … -e resilience_runbook_state=checked -e resilience_runbook=replay_paused -e resilience_cluster=orders    # nothing is changed
-#   … -e resilience_runbook_state=run -e resilience_runbook=replay_paused -e resilience_cluster=orders -e resilience_confirm=orders
-#
-# A run stops at each question to a person. It prints one command for each answer, and that command continues the run. After a run that
-# was killed, use the same command. See docs/running-runbooks.md
+# Purpose, examples and inputs: runbook.meta.yml
 - name: List, show, check or run a runbook
   hosts: localhost
   gather_facts: false

@@ -1,14 +1,5 @@
 ---
-# Set up all hosts of a cluster. You can run this playbook at any time: it changes only what differs from the inventory, and it never
-# moves the primary.
-#
-#   ansible-playbook -i inventory.yml fraiseql.resilience.site
-#   ansible-playbook -i inventory.yml fraiseql.resilience.site -e resilience_adopt=orders    # a running cluster that others built
-#
-# If the cluster runs, the hosts undo a bad configuration by themselves, as with the playbook configure.
-#
-# Plays with the tag upkeep set up timers and monitoring. Clients can write before that, so some drills of the lab start without these
-# plays.
+# Purpose, examples and inputs: site.meta.yml
 - name: Check the variables and the hosts of the cluster
   hosts: "{{ resilience_cluster | default('all') }}"
   gather_facts: true

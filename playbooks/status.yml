@@ -1,16 +1,5 @@
 ---
-# Show whether clients can write, and whether the cluster could be recovered now: one screen, and a JSON document. Nothing is changed, but
-# one transaction without a row is committed through each gateway.
-#
-#   ansible-playbook fraiseql.resilience.status -e resilience_cluster=orders
-#   … -e resilience_status_file=status.json
-#   … -e resilience_verification_days=2      how old the last restore of a backup may be; 7 by default
-#   … -e resilience_client_timeout=30        seconds that a commit may take; 10 by default
-#
-# If this collection did not set up your gateways, name them with resilience_client_gateways, a list of {name, host, port}. Set
-# resilience_client_login to the login of an application: {user, password, database}.
-#
-# The playbook fails unless the verdict is passed. A check that cannot run is unknown, and then the playbook fails too.
+# Purpose, examples and inputs: status.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
 

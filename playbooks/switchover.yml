@@ -1,11 +1,5 @@
 ---
-# Planned switchover: clients wait at the gateway for a moment, and none of their transactions fails.
-#
-#   ansible-playbook fraiseql.resilience.switchover -e resilience_cluster=orders --check         # the plan
-#   ansible-playbook fraiseql.resilience.switchover -e resilience_cluster=orders -e resilience_confirm=orders
-#
-# Ansible takes no part in the outage. It first arms the candidate and the primary, then one task holds the clients, and the hosts do the
-# rest themselves. Each host disarms itself after a deadline, so a run can be killed at any time.
+# Purpose, examples and inputs: switchover.meta.yml
 - name: Check that the switchover is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:

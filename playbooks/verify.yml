@@ -1,13 +1,5 @@
 ---
-# Verify the backup: restore it to a temporary place, up to an LSN at which a standby has listed its content, and compare both. In the
-# cluster itself, this only writes two marker rows and switches the WAL segment.
-#
-#   ansible-playbook fraiseql.resilience.verify -e resilience_cluster=orders --check      # show what would be restored, and the free space
-#   ansible-playbook fraiseql.resilience.verify -e resilience_cluster=orders
-#   … -e resilience_verify_level=full -e resilience_verify_repo=2
-#
-# resilience_verify_level is quick, standard (the default) or full. The level full checks each repository, unless you name one.
-# resilience_verify_host is the host for the restored copy, by default the repository host.
+# Purpose, examples and inputs: verify.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
   vars:

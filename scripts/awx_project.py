@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the project template for AWX (the folder awx) from the playbooks and from the modules' options.
+"""Write the project template for AWX (the folder awx) from the playbooks' declared inputs.
 
 scripts/awx_project.py            write the files
 scripts/awx_project.py --check    write nothing, fail if a file differs
@@ -10,7 +10,6 @@ scripts/awx_project.py --check    write nothing, fail if a file differs
 
 from __future__ import annotations
 
-import ast
 import json
 import sys
 import typing as t
@@ -20,6 +19,8 @@ from pathlib import Path
 import yaml
 from generated import update
 
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import declared
+
 TOP = Path(__file__).resolve().parents[1]
 FOLDER = TOP / "awx"
 GENERATED = "Written by scripts/awx_project.py. Change that script instead of this file."
@@ -28,23 +29,6 @@ PREFIX = "Resilience: "
 URGENT: t.Final = ("configure", "failover", "rejoin", "repository_restore", "restore", "switchover")
 
 Plain = dict[str, t.Any]
-
-
-@dataclass(frozen=True)
-class Question:
-    """A question of a survey.
-
-    ``option``: the module and its option that get the answer, and that name the choices. ``without``: choices that the
-    playbook does not offer.
-    """
-
-    name: str
-    text: str = ""
-    option: tuple[str, str] | None = None
-    default: str = ""
-    required: bool = False
-    kind: str = "text"
-    without: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -71,55 +55,6 @@ class Job:
     def title(self) -> str:
         return PREFIX + (self.name or self.playbook.replace("_", " "))
 
-
-QUESTIONS: t.Final = {
-    "resilience_cluster": Question("Cluster", "The name of the cluster in the inventory", required=True),
-    "resilience_clusters": Question("Clusters", "Such as orders,shop_*. Empty: all clusters of the inventory"),
-    "resilience_confirm": Question("Repeat the cluster's name", "Confirms that this cluster may change", required=True),
-    "resilience_candidate": Question("Member to promote", "Empty: the best standby"),
-    "resilience_lost_region": Question("Lost region", "The region whose hosts are all lost", required=True),
-    "resilience_accept_loss": Question(
-        "Why may data be lost?", "Rows that the new primary does not have are lost. The report shows the reason"
-    ),
-    "resilience_accept_unfenced": Question(
-        "Why promote without proof of the fence?",
-        "The old primary may still accept writes. Empty: stop unless the old primary is fenced",
-    ),
-    "resilience_accept_unheld": Question(
-        "Why may transactions fail?", "Needed with several gateways, because only one gateway can hold its clients"
-    ),
-    "resilience_lost_primary": Question("Lost primary", "Needed if several members do not answer"),
-    "resilience_restore_type": Question(
-        "Kind of target", "default is the newest state", ("pgbackrest_restore", "type"), "default", without=("standby",)
-    ),
-    "resilience_restore_target": Question("Target", "Such as 2026-11-23 09:41:00+00. Empty for the kind default"),
-    "resilience_repository_before": Question(
-        "Time before the first damage", "Such as 2026-11-26 09:41:07+00. Launch without a time to see the plan"
-    ),
-    "resilience_retire_generation": Question("Generation of the key to delete", kind="integer", required=True),
-    "resilience_scenario": Question(
-        "Scenario", "The fault that the drill injects. A scenario that may lose data needs two approvals", required=True
-    ),
-    "resilience_verify_level": Question("Level", "", ("backup_verify", "level"), "standard"),
-    "resilience_verify_repo": Question("Number of the repository", "Empty: as the level says", kind="integer"),
-    "resilience_backup_type": Question("Kind of backup", "", ("pgbackrest_backup", "type"), "incr"),
-    "resilience_backup_repo": Question("Number of the repository", "Empty: repository 1", kind="integer"),
-    "resilience_report_month": Question("Month", "Such as 2026-11. Empty: the last 30 days"),
-    "resilience_alert": Question("Alert", "Needed if several alerts fire"),
-    "resilience_incident_state": Question(
-        "What to do", "", ("incident", "state"), "shown", without=("collected", "told")
-    ),
-    "resilience_severity": Question("Severity", "Needed to open an incident", ("incident", "severity")),
-    "resilience_incident_summary": Question("Summary", "What users notice"),
-    "resilience_incident_note": Question("Note", "A line for the incident's timeline"),
-    "resilience_table": Question("Tables", "Such as shop.public.invoices. Commas between several", required=True),
-    "resilience_restore_time": Question("Time", "Such as 2026-12-18 16:18:57+00"),
-    "resilience_restore_before": Question("Mistake to find", "Without a time: drop, truncate, update or delete"),
-    "resilience_restore_since": Question("Search since", "Empty: one hour ago"),
-    "resilience_break_glass": Question(
-        "Reason to act without an approval", "Only in an emergency, if you are alone. The report shows the reason"
-    ),
-}
 
 #: What a refused failover may ask for. A launch in AWX can set only the variables of its survey.
 RISKY_FAILOVER: t.Final = (
@@ -210,8 +145,7 @@ def project() -> dict[Path, str]:
 
 def playbooks() -> list[str]:
     """The playbooks that AWX can run: not those for the lab, and not the one that sets up AWX."""
-    names = [path.stem for path in (TOP / "playbooks").glob("*.yml")]
-    return sorted(name for name in names if name != "awx" and not name.startswith("lab_"))
+    return sorted(name for name in declared().playbooks if name != "awx" and not name.startswith("lab_"))
 
 
 def wrapper(name: str) -> str:
@@ -321,7 +255,7 @@ KEY_TYPE: t.Final = {
 def template(job: Job) -> Plain:
     cluster = () if "resilience_clusters" in job.questions else ("resilience_cluster",)
     names = (*cluster, *(("resilience_confirm",) if job.approvals else ()), *job.questions)
-    asked = survey((*names, "resilience_break_glass") if job.urgent else names, job.required)
+    asked = survey(job, (*names, "resilience_break_glass") if job.urgent else names)
     credentials = ["Resilience: sign evidence", *(["Resilience: read approvals"] if job.approvals else [])]
     found = {
         "name": act(job),
@@ -368,57 +302,34 @@ def workflow(job: Job) -> Plain:
         # Otherwise, a workflow that waits for its approval would block the same operation on all other clusters.
         "allow_simultaneous": True,
         "survey_enabled": True,
-        "survey_spec": survey(("resilience_cluster", "resilience_confirm", *job.questions), job.required),
+        "survey_spec": survey(job, ("resilience_cluster", "resilience_confirm", *job.questions)),
         "simplified_workflow_nodes": nodes,
     }
 
 
-def survey(names: t.Iterable[str], required: t.Collection[str]) -> Plain:
-    spec = [asked(name, QUESTIONS[name]) | ({"required": True} if name in required else {}) for name in names]
+def survey(job: Job, names: t.Iterable[str]) -> Plain:
+    inputs, required = declared().inputs(job.playbook), {"resilience_confirm", *job.required}
+    spec = [asked(name, inputs[name]) | ({"required": True} if name in required else {}) for name in names]
     return {"name": "", "description": "", "spec": spec}
 
 
-def asked(variable: str, question: Question) -> Plain:
-    choices = option(*question.option)["choices"] if question.option else []
-    kind = "multiplechoice" if choices else question.kind
+def asked(variable: str, option: t.Mapping[str, t.Any]) -> Plain:
+    choices = option.get("choices", [])
     return {
-        "question_name": question.name,
-        "question_description": question.text,
-        "required": question.required,
-        "type": kind,
+        "question_name": option["context"]["question"],
+        "question_description": option["description"].replace("`", ""),
+        "required": option.get("required", False),
+        "type": "multiplechoice" if choices else "integer" if option["type"] == "int" else "text",
         "variable": variable,
         "min": 0,
         "max": 1024,
-        "default": question.default,
-        "choices": [one for one in choices if one not in question.without],
+        "default": option.get("default", "") if choices else "",
+        "choices": choices,
     }
 
 
-def option(module: str, name: str) -> Plain:
-    """An option as the module documents it."""
-    tree = ast.parse((TOP / "plugins" / "modules" / f"{module}.py").read_text(encoding="utf-8"))
-    texts = [
-        node.value.value
-        for node in tree.body
-        if isinstance(node, ast.Assign)
-        and isinstance(node.value, ast.Constant)
-        and getattr(node.targets[0], "id", "") == "DOCUMENTATION"
-    ]
-    found: Plain = yaml.safe_load(texts[0])["options"][name]
-    return found
-
-
 def purpose(playbook: str) -> str:
-    """The first sentence of the comment at the beginning of the playbook."""
-    lines = (
-        (TOP / "playbooks" / f"{playbook}.yml")
-        .read_text(encoding="utf-8")
-        .removeprefix("---\n")
-        .split("#\n")[0]
-        .splitlines()
-    )
-    text = " ".join(line.removeprefix("#").strip() for line in lines)
-    return text.partition(". ")[0].rstrip(".") + "."
+    return str(declared().playbooks[playbook]["short_description"])
 
 
 class _Dumper(yaml.SafeDumper):  # type: ignore[misc]

@@ -7,8 +7,8 @@
     scripts/reference.py            write
     scripts/reference.py --check    write nothing; exit 1 and name each page that differs from its source
 
-The source of a module is its own documentation, as ``ansible-doc`` reads it. The source of a role is
-``meta/argument_specs.yml``, that of an alert is its rule, and that of a runbook is
+The source of a module is its own documentation, as ``ansible-doc`` reads it. The source of a playbook is its
+``.meta.yml``, that of a role is ``meta/argument_specs.yml``, that of an alert is its rule, and that of a runbook is
 ``playbooks/runbooks/*/runbook.yml``.
 """
 
@@ -26,7 +26,7 @@ from generated import update
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook, parsed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.lint import Source
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import scenarios, severities
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import inputs, scenarios, severities
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.html import duration
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, page
 
@@ -53,9 +53,31 @@ Options = dict[str, dict[str, t.Any]]
 
 
 def main() -> int:
-    pages = {**plugin_pages(), **role_pages(), **alert_page(), **runbook_pages(), **severity_page()}
+    pages = {**playbook_pages(), **plugin_pages(), **role_pages(), **alert_page(), **runbook_pages(), **severity_page()}
     present = [path for folder in ("reference", "runbooks") for path in (TOP / "docs" / folder).rglob("*.md")]
     return update("Write the pages of docs/ that follow from the code.", pages, present)
+
+
+def playbook_pages() -> dict[Path, str]:
+    folder = TOP / "docs" / "reference" / "playbooks"
+    return {folder / f"{name}.md": playbook_page(name) for name in inputs.declared().playbooks}
+
+
+def playbook_page(name: str) -> str:
+    meta = yaml.safe_load((inputs.PLAYBOOKS / f"{name}.meta.yml").read_text(encoding="utf-8"))
+    own, *included = inputs.declared().parts(name).items()
+    parts = [f"# Playbook {COLLECTION}.{name}", GENERATED, meta["short_description"], meta["description"].strip()]
+    parts.append(f"```sh\n{own[1]['examples']}```")
+    shown: set[str] = set()
+    for part, spec in [own, *included]:
+        options = {variable: option for variable, option in spec["options"].items() if variable not in shown}
+        shown |= options.keys()
+        title = "Inputs" if part == name else f"Inputs of {part}" if spec["examples"] else spec["short_description"]
+        parts += [f"## {title}", table(option_rows(options), "variable")] if options else []
+    results = [f"`{variable}`: {text}" for variable, text in own[1].get("return", {}).items()]
+    parts += ["## For later jobs in AWX", bullets(results)] if results else []
+    parts.append("The inventory also has the variables of the [roles](../README.md#roles).")
+    return "\n\n".join(filter(None, parts)) + "\n"
 
 
 def plugin_pages() -> dict[Path, str]:
@@ -74,7 +96,12 @@ def plugin_pages() -> dict[Path, str]:
     ]
     index = [
         f"# Reference\n\n{GENERATED}\n",
-        "## Roles\n\n| role | outcome |\n|---|---|",
+        "## Playbooks\n\n| playbook | purpose |\n|---|---|",
+        *(
+            f"| [{name}](playbooks/{name}.md) | {cell(one['short_description'])} |"
+            for name, one in inputs.declared().playbooks.items()
+        ),
+        "\n## Roles\n\n| role | outcome |\n|---|---|",
         *roles,
         "\n## Modules and plugins\n\n| name | kind | what it does |\n|---|---|---|",
         *rows,
@@ -287,6 +314,8 @@ def option_rows(options: Options, prefix: str = "") -> t.Iterator[Row]:
         if option.get("choices"):
             some = "Any of " if option.get("type") == "list" else "One of "
             words.append(some + ", ".join(f"`{inline(choice)}`" for choice in option["choices"]) + ".")
+        if option.get("context", {}).get("setting"):
+            words.append("It may be in the inventory.")
         yield Row(prefix + name, kind, default, " ".join(words))
         yield from option_rows(option.get("suboptions") or option.get("options") or {}, prefix=f"{prefix}{name}.")
 

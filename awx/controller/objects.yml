@@ -56,7 +56,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -80,7 +80,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -104,7 +104,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -113,7 +113,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Alert
-          question_description: Needed if several alerts fire
+          question_description: Name of the alert. Needed if several alerts fire.
           required: false
           type: text
           variable: resilience_alert
@@ -138,7 +138,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -147,7 +147,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: What to do
-          question_description: ''
+          question_description: What to do. test sends a message marked TEST to every receiver of alerts.
           required: false
           type: multiplechoice
           variable: resilience_incident_state
@@ -159,8 +159,9 @@ controller_templates:
             - opened
             - noted
             - closed
+            - test
         - question_name: Severity
-          question_description: Needed to open an incident
+          question_description: The severity. Needed to open an incident.
           required: false
           type: multiplechoice
           variable: resilience_severity
@@ -172,7 +173,7 @@ controller_templates:
             - sev2
             - sev3
         - question_name: Summary
-          question_description: What users notice
+          question_description: What is broken, in one sentence for colleagues.
           required: false
           type: text
           variable: resilience_incident_summary
@@ -181,7 +182,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Note
-          question_description: A line for the incident's timeline
+          question_description: What happened, for the timeline.
           required: false
           type: text
           variable: resilience_incident_note
@@ -205,7 +206,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -214,7 +215,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Kind of backup
-          question_description: ''
+          question_description: Kind of backup.
           required: false
           type: multiplechoice
           variable: resilience_backup_type
@@ -226,7 +227,7 @@ controller_templates:
             - diff
             - incr
         - question_name: Number of the repository
-          question_description: 'Empty: repository 1'
+          question_description: Number of the repository.
           required: false
           type: integer
           variable: resilience_backup_repo
@@ -251,7 +252,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -260,7 +261,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Level
-          question_description: ''
+          question_description: How much to compare. full checks each repository, unless you name one.
           required: false
           type: multiplechoice
           variable: resilience_verify_level
@@ -272,7 +273,7 @@ controller_templates:
             - standard
             - full
         - question_name: Number of the repository
-          question_description: 'Empty: as the level says'
+          question_description: Number of the repository. By default as the level says.
           required: false
           type: integer
           variable: resilience_verify_repo
@@ -296,7 +297,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Clusters
-          question_description: 'Such as orders,shop_*. Empty: all clusters of the inventory'
+          question_description: Names or patterns, such as orders,shop_*. By default all clusters of the inventory.
           required: false
           type: text
           variable: resilience_clusters
@@ -320,7 +321,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Clusters
-          question_description: 'Such as orders,shop_*. Empty: all clusters of the inventory'
+          question_description: Names or patterns, such as orders,shop_*. By default all clusters of the inventory.
           required: false
           type: text
           variable: resilience_clusters
@@ -329,7 +330,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Level
-          question_description: ''
+          question_description: How much to compare. full checks each repository, unless you name one.
           required: false
           type: multiplechoice
           variable: resilience_verify_level
@@ -341,7 +342,7 @@ controller_templates:
             - standard
             - full
         - question_name: Number of the repository
-          question_description: 'Empty: as the level says'
+          question_description: Number of the repository. By default as the level says.
           required: false
           type: integer
           variable: resilience_verify_repo
@@ -365,7 +366,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -389,7 +390,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -398,7 +399,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Tables
-          question_description: Such as shop.public.invoices. Commas between several
+          question_description: Tables of one database, such as shop.public.invoices, with commas between them. shop.public.*
+            is a schema.
           required: true
           type: text
           variable: resilience_table
@@ -407,7 +409,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Time
-          question_description: Such as 2026-12-18 16:18:57+00
+          question_description: The time of the restored tables, with its offset from UTC, such as 2026-12-18 16:18:57+00.
           required: false
           type: text
           variable: resilience_restore_time
@@ -416,7 +418,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Mistake to find
-          question_description: 'Without a time: drop, truncate, update or delete'
+          question_description: 'Instead of a time, the mistake to find in the WAL: drop, truncate, update or delete.'
           required: false
           type: text
           variable: resilience_restore_before
@@ -425,7 +427,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Search since
-          question_description: 'Empty: one hour ago'
+          question_description: The time at which the search for the mistake begins. By default one hour ago.
           required: false
           type: text
           variable: resilience_restore_since
@@ -449,7 +451,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -458,7 +460,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Month
-          question_description: 'Such as 2026-11. Empty: the last 30 days'
+          question_description: The month in UTC, such as 2026-11. By default the last 30 days.
           required: false
           type: text
           variable: resilience_report_month
@@ -482,7 +484,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -491,7 +493,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Month
-          question_description: 'Such as 2026-11. Empty: the last 30 days'
+          question_description: The month in UTC, such as 2026-11. By default the last 30 days.
           required: false
           type: text
           variable: resilience_report_month
@@ -515,7 +517,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -541,7 +543,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -550,7 +552,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -559,7 +561,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the best standby.
           required: false
           type: text
           variable: resilience_candidate
@@ -568,7 +570,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may transactions fail?
-          question_description: Needed with several gateways, because only one gateway can hold its clients
+          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
+            holds its clients.
           required: false
           type: text
           variable: resilience_accept_unheld
@@ -577,7 +580,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -588,7 +592,7 @@ controller_templates:
     extra_vars:
       resilience_approval_mode: awx
   - name: 'Resilience: failover (without approval)'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
     inventory: '{{ resilience_awx_inventory }}'
@@ -603,7 +607,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -612,7 +616,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -621,7 +625,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -630,7 +634,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -639,7 +643,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -650,7 +655,7 @@ controller_templates:
     extra_vars:
       resilience_approval_mode: awx
   - name: 'Resilience: failover that may lose data (without approval)'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
     inventory: '{{ resilience_awx_inventory }}'
@@ -665,7 +670,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -674,7 +679,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -683,7 +688,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason why rows may be lost that the new primary does not have. The evidence shows this
+            reason.
           required: false
           type: text
           variable: resilience_accept_loss
@@ -692,7 +698,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why promote without proof of the fence?
-          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          question_description: The reason to promote without proof of the fence. The old primary may still accept writes.
+            Two people must approve this.
           required: false
           type: text
           variable: resilience_accept_unfenced
@@ -701,7 +708,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -710,7 +717,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -719,7 +726,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -730,7 +738,7 @@ controller_templates:
     extra_vars:
       resilience_approval_mode: awx
   - name: 'Resilience: failover of a lost region (without approval)'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
     inventory: '{{ resilience_awx_inventory }}'
@@ -745,7 +753,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -754,7 +762,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -763,8 +771,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Lost region
-          question_description: The region whose hosts are all lost
-          required: true
+          question_description: The region whose hosts are all lost. Needs resilience_accept_loss.
+          required: false
           type: text
           variable: resilience_lost_region
           min: 0
@@ -772,7 +780,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason why rows may be lost that the new primary does not have. The evidence shows this
+            reason.
           required: true
           type: text
           variable: resilience_accept_loss
@@ -781,7 +790,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why promote without proof of the fence?
-          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          question_description: The reason to promote without proof of the fence. The old primary may still accept writes.
+            Two people must approve this.
           required: false
           type: text
           variable: resilience_accept_unfenced
@@ -790,7 +800,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -799,7 +809,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -808,7 +818,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -834,7 +845,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -843,7 +854,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -852,7 +863,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -878,7 +890,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -887,7 +899,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -896,7 +908,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason to give up commits of a newer history that the primary lacks. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_accept_loss
@@ -905,7 +918,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -932,7 +946,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -941,7 +955,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -950,7 +964,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Why may transactions fail?
-          question_description: Needed with several gateways, because only one gateway can hold its clients
+          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
+            holds its clients.
           required: false
           type: text
           variable: resilience_accept_unheld
@@ -976,7 +991,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -985,7 +1000,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -994,7 +1009,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Kind of target
-          question_description: default is the newest state
+          question_description: Kind of target. default is the newest state.
           required: false
           type: multiplechoice
           variable: resilience_restore_type
@@ -1009,7 +1024,7 @@ controller_templates:
             - time
             - xid
         - question_name: Target
-          question_description: Such as 2026-11-23 09:41:00+00. Empty for the kind default
+          question_description: The time, LSN, transaction or restore point, such as 2026-11-23 09:41:00+00.
           required: false
           type: text
           variable: resilience_restore_target
@@ -1018,7 +1033,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -1044,7 +1060,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1053,7 +1069,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1079,7 +1095,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1088,7 +1104,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1097,7 +1113,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -1124,7 +1141,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1133,7 +1150,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1142,7 +1159,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Time before the first damage
-          question_description: Such as 2026-11-26 09:41:07+00. Launch without a time to see the plan
+          question_description: A time before the first damage, such as 2026-11-26 09:41:07+00. --check names the time of
+            the first damage.
           required: false
           type: text
           variable: resilience_repository_before
@@ -1151,7 +1169,8 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Reason to act without an approval
-          question_description: Only in an emergency, if you are alone. The report shows the reason
+          question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_break_glass
@@ -1177,7 +1196,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1186,7 +1205,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1212,7 +1231,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1221,7 +1240,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1247,7 +1266,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1256,7 +1275,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1282,7 +1301,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1291,7 +1310,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1300,7 +1319,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Generation of the key to delete
-          question_description: ''
+          question_description: Number of the earlier key whose repositories are deleted.
           required: true
           type: integer
           variable: resilience_retire_generation
@@ -1327,7 +1346,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1336,7 +1355,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1345,7 +1364,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          question_description: The fault to inject. A scenario that may lose data needs two approvals.
           required: true
           type: text
           variable: resilience_scenario
@@ -1372,7 +1391,7 @@ controller_templates:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1381,7 +1400,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1390,7 +1409,7 @@ controller_templates:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          question_description: The fault to inject. A scenario that may lose data needs two approvals.
           required: true
           type: text
           variable: resilience_scenario
@@ -1411,7 +1430,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1420,7 +1439,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1429,7 +1448,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the best standby.
           required: false
           type: text
           variable: resilience_candidate
@@ -1438,7 +1457,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may transactions fail?
-          question_description: Needed with several gateways, because only one gateway can hold its clients
+          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
+            holds its clients.
           required: false
           type: text
           variable: resilience_accept_unheld
@@ -1463,7 +1483,7 @@ controller_workflows:
         success_nodes:
           - approval 1
   - name: 'Resilience: failover'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     allow_simultaneous: true
     survey_enabled: true
@@ -1472,7 +1492,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1481,7 +1501,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1490,7 +1510,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -1499,7 +1519,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -1524,7 +1544,7 @@ controller_workflows:
         success_nodes:
           - approval 1
   - name: 'Resilience: failover that may lose data'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     allow_simultaneous: true
     survey_enabled: true
@@ -1533,7 +1553,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1542,7 +1562,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1551,7 +1571,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason why rows may be lost that the new primary does not have. The evidence shows this
+            reason.
           required: false
           type: text
           variable: resilience_accept_loss
@@ -1560,7 +1581,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why promote without proof of the fence?
-          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          question_description: The reason to promote without proof of the fence. The old primary may still accept writes.
+            Two people must approve this.
           required: false
           type: text
           variable: resilience_accept_unfenced
@@ -1569,7 +1591,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -1578,7 +1600,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -1610,7 +1632,7 @@ controller_workflows:
         success_nodes:
           - approval 1
   - name: 'Resilience: failover of a lost region'
-    description: 'Failover: the primary is lost.'
+    description: 'Replace a lost primary: fence it, promote the standby with the newest WAL, and protect the cluster again.'
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     allow_simultaneous: true
     survey_enabled: true
@@ -1619,7 +1641,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1628,7 +1650,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1637,8 +1659,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Lost region
-          question_description: The region whose hosts are all lost
-          required: true
+          question_description: The region whose hosts are all lost. Needs resilience_accept_loss.
+          required: false
           type: text
           variable: resilience_lost_region
           min: 0
@@ -1646,7 +1668,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason why rows may be lost that the new primary does not have. The evidence shows this
+            reason.
           required: true
           type: text
           variable: resilience_accept_loss
@@ -1655,7 +1678,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why promote without proof of the fence?
-          question_description: 'The old primary may still accept writes. Empty: stop unless the old primary is fenced'
+          question_description: The reason to promote without proof of the fence. The old primary may still accept writes.
+            Two people must approve this.
           required: false
           type: text
           variable: resilience_accept_unfenced
@@ -1664,7 +1688,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Member to promote
-          question_description: 'Empty: the best standby'
+          question_description: The member to promote. By default the standby with the newest WAL.
           required: false
           type: text
           variable: resilience_candidate
@@ -1673,7 +1697,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Lost primary
-          question_description: Needed if several members do not answer
+          question_description: The member that was primary. Needed if several members do not answer.
           required: false
           type: text
           variable: resilience_lost_primary
@@ -1714,7 +1738,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1723,7 +1747,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1757,7 +1781,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1766,7 +1790,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1775,7 +1799,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may data be lost?
-          question_description: Rows that the new primary does not have are lost. The report shows the reason
+          question_description: The reason to give up commits of a newer history that the primary lacks. The evidence shows
+            this reason.
           required: false
           type: text
           variable: resilience_accept_loss
@@ -1817,7 +1842,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1826,7 +1851,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1835,7 +1860,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Why may transactions fail?
-          question_description: Needed with several gateways, because only one gateway can hold its clients
+          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
+            holds its clients.
           required: false
           type: text
           variable: resilience_accept_unheld
@@ -1869,7 +1895,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1878,7 +1904,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1887,7 +1913,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Kind of target
-          question_description: default is the newest state
+          question_description: Kind of target. default is the newest state.
           required: false
           type: multiplechoice
           variable: resilience_restore_type
@@ -1902,7 +1928,7 @@ controller_workflows:
             - time
             - xid
         - question_name: Target
-          question_description: Such as 2026-11-23 09:41:00+00. Empty for the kind default
+          question_description: The time, LSN, transaction or restore point, such as 2026-11-23 09:41:00+00.
           required: false
           type: text
           variable: resilience_restore_target
@@ -1943,7 +1969,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -1952,7 +1978,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -1993,7 +2019,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2002,7 +2028,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2037,7 +2063,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2046,7 +2072,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2055,7 +2081,8 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Time before the first damage
-          question_description: Such as 2026-11-26 09:41:07+00. Launch without a time to see the plan
+          question_description: A time before the first damage, such as 2026-11-26 09:41:07+00. --check names the time of
+            the first damage.
           required: false
           type: text
           variable: resilience_repository_before
@@ -2089,7 +2116,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2098,7 +2125,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2132,7 +2159,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2141,7 +2168,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2175,7 +2202,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2184,7 +2211,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2218,7 +2245,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2227,7 +2254,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2236,7 +2263,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Generation of the key to delete
-          question_description: ''
+          question_description: Number of the earlier key whose repositories are deleted.
           required: true
           type: integer
           variable: resilience_retire_generation
@@ -2278,7 +2305,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2287,7 +2314,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2296,7 +2323,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          question_description: The fault to inject. A scenario that may lose data needs two approvals.
           required: true
           type: text
           variable: resilience_scenario
@@ -2331,7 +2358,7 @@ controller_workflows:
       description: ''
       spec:
         - question_name: Cluster
-          question_description: The name of the cluster in the inventory
+          question_description: The name of the cluster in the inventory.
           required: true
           type: text
           variable: resilience_cluster
@@ -2340,7 +2367,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Repeat the cluster's name
-          question_description: Confirms that this cluster may change
+          question_description: The name of the cluster again. Not needed with --check.
           required: true
           type: text
           variable: resilience_confirm
@@ -2349,7 +2376,7 @@ controller_workflows:
           default: ''
           choices: []
         - question_name: Scenario
-          question_description: The fault that the drill injects. A scenario that may lose data needs two approvals
+          question_description: The fault to inject. A scenario that may lose data needs two approvals.
           required: true
           type: text
           variable: resilience_scenario

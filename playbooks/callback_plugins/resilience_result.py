@@ -10,6 +10,7 @@ name: resilience_result
 type: notification
 short_description: Name the cause and the next command if a playbook could not do its work
 description:
+  - Before the first task, refuses variables that are misspelt, misplaced or of the wrong type.
   - Fails a run in which C(--limit), C(--tags) or the inventory left no task. Ansible would report success.
   - If a run ends because Ansible cannot reach a host, names this host and the next command.
   - Ends a failed run with "Nothing was changed." if no task on any host has changed anything. Evidence does not count.
@@ -23,6 +24,7 @@ author:
 import os
 import typing as t
 
+from ansible import context
 from ansible.plugins.callback import CallbackBase
 from ansible.utils.vars import load_extra_vars
 
@@ -32,7 +34,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, untrusted
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import mistake_rules
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, inputs, untrusted
 
 
 class CallbackModule(CallbackBase):
@@ -54,6 +57,12 @@ class CallbackModule(CallbackBase):
         given = load_extra_vars(playbook._loader)
         for name in [name for name, value in given.items() if name.startswith("resilience_") and value in (None, "")]:
             del given[name]
+        # A run that another one has started gets all variables of that run, which has checked them.
+        if advice.HANDED_OVER not in os.environ:
+            try:
+                _check_variables(playbook, given)
+            except InputError as error:
+                self._end(error)
 
     def v2_playbook_on_play_start(self, play: t.Any) -> None:
         groups = play.get_variable_manager()._inventory.get_groups_dict()
@@ -90,9 +99,12 @@ class CallbackModule(CallbackBase):
         elif self._silent:
             self._say(unreachable(sorted(self._silent), self._observers))
         elif not self._worked:
-            self._say(nothing_done())
-            # An exception would only be a warning.
-            raise SystemExit(1)
+            self._end(nothing_done())
+
+    def _end(self, error: ResilienceError) -> t.NoReturn:
+        self._say(error)
+        # An exception would only be a warning.
+        raise SystemExit(1)
 
     def _say(self, error: ResilienceError) -> None:
         self._display.error(advice.failure(error, {})["msg"], wrap_text=False)
@@ -102,6 +114,17 @@ class CallbackModule(CallbackBase):
         # A step of a runbook does not know what the earlier steps changed.
         if not changes.noted() and advice.HANDED_OVER not in os.environ:
             self._display.display("Nothing was changed.")
+
+
+def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:
+    # Each job of a workflow in AWX gets the variables of all its jobs.
+    files = () if "awx_workflow_job_id" in given else context.CLIARGS["args"]
+    mistake_rules.demand_correct(
+        inputs.declared(),
+        inputs.playbooks_of(files, playbook._loader),
+        {str(name): inputs.readable(value) for name, value in given.items()},
+        inputs.of_hosts(playbook.get_plays()[0].get_variable_manager(), given),
+    )
 
 
 def _judge(result: t.Any, *, failed: bool) -> None:

@@ -33,7 +33,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import write
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_facts as sources
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_rules as judge
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, severities, spent
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, inputs, severities, spent
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.variables import ClusterVariables
 
@@ -90,7 +90,7 @@ class ActionModule(ActionBase):
         # If no approval is needed, read no secret and no file.
         if mode == "none" and not _subject(given, known, lambda name: name == judge.UNFENCED).overrides_fence:
             return answer
-        subject = _subject(given, known, lambda name: judge.is_bound(name, given["operation"]))
+        subject = _subject(given, known, _bound_for(given["operation"]))
         if _covered(subject):
             return answer
         answer |= {"needed": subject.needed, "subject_sha256": subject.sha256}
@@ -134,7 +134,8 @@ class ActionModule(ActionBase):
         url, token = (settings[name] or os.environ.get(ENVIRONMENT[name]) for name in ("awx_url", "awx_token"))
         controller = sources.controller(url, token, settings["awx_ca"])
         found = sources.workflow(os.environ.get("JOB_ID", ""), controller.ask)
-        approvals = judge.judge_workflow(found, subject, load_extra_vars(self._loader), now, _valid_minutes(settings))
+        launched, minutes = load_extra_vars(self._loader), _valid_minutes(settings)
+        approvals = judge.judge_workflow(found, subject, launched, now, minutes, is_bound=_bound_for(subject.operation))
         return approvals, found.plans.get(subject.operation)
 
     def _refuse_spent(self, request: str, settings: Settings, variables: dict[str, t.Any]) -> None:
@@ -158,6 +159,10 @@ class ActionModule(ActionBase):
                 next_step=judge.NEW_REQUEST,
                 next_variables={"resilience_approval": None},
             )
+
+
+def _bound_for(operation: str) -> Callable[[str], bool]:
+    return lambda name: inputs.declared().is_bound(name, operation)
 
 
 def _mode(given: t.Any) -> str:
@@ -193,7 +198,7 @@ def _covered(subject: judge.Subject) -> bool:
 
 
 def _subject(given: Settings, known: ClusterVariables, wanted: Callable[[str], bool]) -> judge.Subject:
-    parameters = judge.bound(known.matching(wanted), given["operation"])
+    parameters = judge.bound(known.matching(wanted))
     if judge.AUTHORITY in parameters:
         parameters[judge.AUTHORITY] = sources.authorities(parameters[judge.AUTHORITY])
     if given["runbook"]:

@@ -25,11 +25,10 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.splitter import parse_kv
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ADVICE, ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import COLLECTION, declared
 
 Result = dict[str, t.Any]
 
-COLLECTION: t.Final = "fraiseql.resilience"
-PLAYBOOKS: t.Final = Path(__file__).resolve().parents[2] / "playbooks"
 #: Environment variable with the command line that a person typed. A run sets it for the runs that it starts.
 HANDED_OVER: t.Final = "RESILIENCE_COMMAND_LINE"
 #: Environment variable that AWX sets for each job.
@@ -56,13 +55,6 @@ OPTIONS: t.Final = {
     "vault_ids": ("--vault-id", None),
     "vault_password_files": ("--vault-password-file", None),
 }
-#: Variables for a single operation. The command of another playbook must not repeat them.
-OF_ONE_RUN: t.Final = re.compile(
-    r"resilience_(cluster|confirm|approval|requester|alert|incident_state|break_glass|severity\w*|status_file|detection_\w+|budget_burn|rebase"
-    r"|(accept|lost|candidate|home|restore|rejoin|retire|backup|verify|report|drill|training|gameday|exercise|continuity_strict|baseline)\w*"
-    r"|adopt|clusters|copy_\w+|fleet_\w+|site_trial|configure_(deadline_seconds|report)|table\w*"
-    r"|repository_(before|hide_newer)|scenarios?|controls|repeat|incident\w*|slot|trainee|runbook(?!_directory)\w*)|\w+_allowed"
-)
 SECRET: t.Final = re.compile(
     r"pass(word|phrase|wd)?(s|$|_(?!file))|secret|token|credential|webhook|watchdog_url|(s3|api|access|owner|cipher)_key$"
     r"|^application_environment$",
@@ -137,7 +129,7 @@ def playbook_command(playbook: str | None, given: Mapping[str, t.Any], variables
         own = {option: words for option, words in line["own"].items() if name is None or option == LIMIT}
     else:
         names = [str(name)]
-        kept = [_without(one, OF_ONE_RUN.fullmatch) for one in line["given"]]
+        kept = [*_settings(line), _emptied(line, variables)]
     options = [word for option, words in own.items() if option not in given for word in words]
     given = {key: value for key, value in given.items() if not key.startswith("--")}
     if name is not None:
@@ -161,9 +153,10 @@ def on_host(shell: str, host: str) -> str:
     line = command_line()
     become = [] if "--become" in line["options"] else ["--become"]
     words = [line["program"].removesuffix("-playbook"), host, *line["options"], *become]
-    given = [_without(one, OF_ONE_RUN.fullmatch) for one in line["given"]]
     # The shell command comes last, where it is easy to read and to change.
-    return " ".join([shlex.join(words), *_variables(given, line["secrets"]), "-m shell -a", shlex.quote(shell)])
+    return " ".join(
+        [shlex.join(words), *_variables(_settings(line), line["secrets"]), "-m shell -a", shlex.quote(shell)]
+    )
 
 
 def command_line() -> Line:
@@ -206,9 +199,24 @@ def _named(playbook: str, variables: Mapping[str, t.Any]) -> dict[str, t.Any]:
     cluster = variables.get("resilience_cluster")
     if cluster is None:
         return {}
-    path = PLAYBOOKS.joinpath(*playbook.removeprefix(f"{COLLECTION}.").split(".")).with_suffix(".yml")
-    confirmed = path.is_file() and "resilience_confirm" in path.read_text(encoding="utf-8")
+    name = playbook.removeprefix(f"{COLLECTION}.")
+    confirmed = (
+        "resilience_confirm" in declared().inputs(name) if name in declared().playbooks else name.endswith(".respond")
+    )
     return {"resilience_cluster": str(cluster), **({"resilience_confirm": str(cluster)} if confirmed else {})}
+
+
+def _settings(line: Line) -> list[str | dict[str, t.Any]]:
+    return [_without(one, declared().of_one_run.__contains__) for one in line["given"]]
+
+
+def _emptied(line: Line, variables: Mapping[str, t.Any]) -> dict[str, t.Any]:
+    """An empty value for each input that a file gave to this run. The next playbook reads that file, too."""
+    if not any(isinstance(one, str) for one in line["given"]):
+        return {}
+    typed = {name for one in line["given"] if isinstance(one, dict) for name in one}
+    names = declared().of_one_run - declared().of_roles.keys() - typed - {"resilience_confirm"}
+    return {name: "" for name in sorted(names) if name in variables}
 
 
 def _without(given: str | dict[str, t.Any], unwanted: t.Callable[[str], t.Any]) -> str | dict[str, t.Any]:

@@ -30,8 +30,8 @@ def writer(scene: Scene) -> t.Callable[[], object]:
     client = boto3.client(
         "s3", endpoint_url=f"https://{variable('resilience_s3_address')}:{variable('pgbackrest_s3_port')}",
         region_name=variable("pgbackrest_s3_region"), verify=variable("resilience_tls_ca"),
-        aws_access_key_id=scene.lab.secrets["resilience_s3_key"],
-        aws_secret_access_key=scene.lab.secrets["resilience_s3_key_secret"],
+        aws_access_key_id=scene.lab.secrets["lab_s3_key"],
+        aws_secret_access_key=scene.lab.secrets["lab_s3_key_secret"],
     )  # fmt: skip
     bucket = variable("pgbackrest_s3_bucket")
     # So many that an attacker overwrites the first ones while the last ones are restored.

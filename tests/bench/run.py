@@ -39,10 +39,10 @@ import first_response
 import fleet_status
 import forecast_error
 import green_faults
-import imports
 import linter
 import marked
 import member_cpu
+import misspelt
 import newcomer
 import on_lab
 import one_table
@@ -140,7 +140,7 @@ MEASUREMENTS = {
     "green_faults": Measurement(ours=green_faults.seen, reference=green_faults.total, rounds=3, here=True),
     "health": Measurement(ours=answering.agent, reference=answering.patroni, here=True),
     "member_cpu": Measurement(ours=member_cpu.highest, rounds=3),
-    "imports": Measurement(ours=imports.between_packages, rounds=1, here=True),
+    "misspelt": Measurement(ours=misspelt.refused, reference=misspelt.total, rounds=1, here=True),
     "fleet_status": Measurement(ours=fleet_status.seconds, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
     "ci": Measurement(ours=ci.minutes, rounds=1, here=True),

@@ -130,7 +130,7 @@ class Lab:
         """Return a host, with root access as configured in the inventory."""
         known = self.runner.get_variables(name)
         method = known.get("ansible_become_method", "sudo") if known.get("ansible_become") else ""
-        password = self.secrets["resilience_login_password"] if method else ""
+        password = self.secrets["lab_login_password"] if method else ""
         address = f"{known['ansible_user']}@{known['ansible_host']}"
         return logged_in(address, method, password, known["ansible_ssh_private_key_file"], known["ansible_ssh_args"])
 

@@ -19,13 +19,16 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_facts as sources
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_rules as judge
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import declared
 
 NOW = datetime(2026, 11, 23, 9, 12, tzinfo=timezone.utc)
 AGENT = {"path": "/usr/sbin/fence_ipmilan", "options": {"ip": "198.51.100.7", "password": "hunter2"}}
 
 
 def failover(**variables: t.Any) -> judge.Subject:
-    return judge.Subject("failover", "orders", judge.bound(variables, "failover"))
+    return judge.Subject(
+        "failover", "orders", judge.bound(variables, lambda name: declared().is_bound(name, "failover"))
+    )
 
 
 def judged(people: People, request: judge.Request, subject: judge.Subject, now: datetime, *signers: str) -> t.Any:

@@ -30,7 +30,9 @@ TOP = Path(__file__).resolve().parents[2]
 COLLECTION = "fraiseql.resilience"
 ROLES = sorted(path for path in (TOP / "roles").glob("*") if path.is_dir())
 MODULES = sorted(path for path in (TOP / "plugins" / "modules").glob("*.py") if path.stem != "__init__")
-PLAYBOOKS = sorted([*(TOP / "playbooks").glob("*.yml"), *(TOP / "playbooks" / "drills").glob("*.yml")])
+PLAYBOOKS = sorted(
+    path for one in ("playbooks", "playbooks/drills") for path in (TOP / one).glob("*.yml") if path.suffixes == [".yml"]
+)
 #: Files that a user's machine needs. The other files of the repository may be missing there.
 RUNS = ("meta", "plugins", "roles", "playbooks")
 #: Playbooks that can interrupt the service or destroy data.

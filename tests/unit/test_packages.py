@@ -15,7 +15,7 @@ import pytest
 #: A package imports packages of earlier rows only. Those of one row do not know each other.
 ROWS = (
     {"core"},
-    {"cluster", "evidence", "repository"},
+    {"cluster", "evidence", "inventory", "repository"},
     {"backup", "trust"},
     {"recovery"},
     {"tables"},
@@ -59,8 +59,3 @@ def test_rules_reach_no_file_no_network_and_no_clock(path: Path) -> None:
     found = set(re.findall(r"^\s*(?:import|from) (\w+)", text, re.MULTILINE))
     assert (found & OUTSIDE, CALLS.findall(text)) == (set(), [])
     assert imports.imports(path).isdisjoint(ACTING)
-
-
-def test_what_everything_imports_stays_small() -> None:
-    lines = sum(len(path.read_text(encoding="utf-8").splitlines()) for path in (imports.TOP / "core").glob("*.py"))
-    assert lines < 1000

@@ -45,7 +45,7 @@
       ansible.builtin.include_tasks: ../../tasks/primary_lost.yml
       vars:
         fault: region_lost
-        detail: the primary's region is {{ resilience_drill_region_fault | default('cut off') }}
+        detail: the primary's region is {{ resilience_drill_region_fault | default('cut') | replace('cut', 'cut off') }}
 
     - name: Store in a variable which region was lost
       ansible.builtin.set_fact:

@@ -78,7 +78,7 @@ class ResilienceError(Exception):
         return result
 
     def _story(self) -> str:
-        parts = [self.message.rstrip(".") + "."]
+        parts = [self.message if self.message.endswith("?") else self.message.rstrip(".") + "."]
         if self.given is not None:
             parts.append(f"Given: {self.given}.")
         if self.possible is not None:

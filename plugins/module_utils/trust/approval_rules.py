@@ -28,57 +28,15 @@ NEW_REQUEST = (
     "run the same command again without resilience_approval: it writes a new request, which the approvers must sign"
 )
 
-#: The bound variables: those that decide what happens to data. This is the only list of them.
-BOUND = frozenset({
-    "resilience_accept_loss", "resilience_accept_unfenced", "resilience_accept_unheld", "resilience_candidate",
-    "resilience_candidate_region", "resilience_configure_deadline_seconds", "resilience_controls",
-    "resilience_configure_require_commit", "resilience_fence_agent", "resilience_ha_engine", "resilience_home_region",
-    "resilience_lost_primary", "resilience_lost_region", "resilience_objectives",
-    "resilience_postgresql_cluster_name", "resilience_postgresql_port", "resilience_protection",
-    "resilience_rejoin_keep", "resilience_repository_backup_age_days", "resilience_repository_before",
-    "resilience_repository_hide_newer", "resilience_repository_reader", "resilience_retire_generation",
-    "resilience_s3_address", "resilience_scenario", "resilience_site_trial", "resilience_slot", "resilience_stanza",
-    "resilience_adopt", "resilience_postgresql_data_directory", "resilience_patroni_config", "resilience_patroni_unit",
-    "resilience_patroni_tls", "resilience_accept_lacking",
-})  # fmt: skip
-BOUND_BEGIN = ("resilience_restore_", "resilience_drill_", "resilience_table")
-#: Variables that name the groups of members, observers, repositories …
-BOUND_END = "_group"
 UNFENCED = "resilience_accept_unfenced"
 AUTHORITY = "resilience_tls_ca"
-#: Variables that are bound for some operations only.
-KEYS = frozenset({
-    "resilience_cipher_generation", "resilience_cipher_passphrase", "resilience_cipher_passphrases_old",
-    "resilience_key_escrow",
-})  # fmt: skip
-#: The variables that all roles share, for operations that apply the whole inventory.
-OF_CLUSTER = KEYS | {
-    "resilience_address", "resilience_etcd_password", "resilience_lookup_password", "resilience_monitor_password",
-    "resilience_monitor_user", "resilience_monitoring", "resilience_neighbours", "resilience_password_generation",
-    "resilience_postgresql_version", "resilience_probe_database", "resilience_probe_password", "resilience_probe_user",
-    "resilience_region", "resilience_replication_password", "resilience_replication_user", "resilience_secure_logging",
-    "resilience_severities", AUTHORITY, "resilience_tls_cert", "resilience_tls_key",
-}  # fmt: skip
-BOUND_BY_OPERATION: t.Final = {
-    "retire_repository_key": KEYS,
-    "rotate_certificates": frozenset({AUTHORITY, "resilience_certificate_min_days"}),
-    "configure": OF_CLUSTER,
-    "rotate_passwords": OF_CLUSTER,
-    "rotate_repository_key": KEYS,
-}  # fmt: skip
-#: What these operations write depends on all variables of these roles.
-OF_ROLES: t.Final = (
-    "application_", "backup_", "configuration_", "etcd_", "gateway_", "health_", "monitoring_", "observer_", "patroni_",
-    "pgbackrest_", "postgresql_", "replication_", "responder_", "tls_", "verification_",
-)  # fmt: skip
-BOUND_BEGIN_BY_OPERATION: t.Final = {"configure": OF_ROLES, "rotate_passwords": OF_ROLES}
 #: A variable, or a part of one, that holds a secret.
 SECRET = re.compile(
     r"(?:password|passphrase|secret|token|s3_key|application_environment|application_secret_files"
     r"|monitoring_receivers|monitoring_watchdog_url)$"
 )
-#: Variables with free text, which may hold a secret under any name.
-FREE_TEXT: t.Final = (*OF_ROLES, "resilience_key_escrow")
+#: Variables with free text, which may hold a secret under any name: those of the roles, and the escrow's command.
+FREE_TEXT: t.Final = re.compile(r"(?!resilience_)|resilience_key_escrow")
 #: In them, approvers can read amounts and switches, and plain words under keys that say what the word is.
 AMOUNT = re.compile(r"-?[0-9]{1,9}(?:\.[0-9]+)? ?(?:[kMGT]?B|[um]?s|min|h|d)?|on|off|true|false|yes|no", re.IGNORECASE)
 WORD = re.compile(r"[\w./:*,-]*")
@@ -196,22 +154,17 @@ class Workflow:
 # bound parameters -----------------------------------------------------------------------------------------------------
 
 
-def is_bound(name: str, operation: str) -> bool:
-    by_kind = name.startswith(BOUND_BEGIN + BOUND_BEGIN_BY_OPERATION.get(operation, ())) or (
-        name.startswith("resilience_") and name.endswith(BOUND_END)
-    )
-    return by_kind or name in BOUND or name in BOUND_BY_OPERATION.get(operation, ())
-
-
-def bound(variables: Mapping[str, t.Any], operation: str) -> dict[str, t.Any]:
+def bound(variables: Mapping[str, t.Any], is_bound: Callable[[str], bool] = bool) -> dict[str, t.Any]:
     """The bound parameters in ``variables``, in canonical form: ``-e x=true`` gives the same as ``-e '{"x": true}'``.
 
     Secrets are replaced by their ID. Booleans that decide about data are written as the playbook reads them.
+
+    :param is_bound: by default, each variable is.
     """
-    wanted = {str(name): value for name, value in variables.items() if is_bound(str(name), operation)}
+    wanted = {str(name): value for name, value in variables.items() if is_bound(str(name))}
     found = {
         name: _plain(
-            WRITTEN[name](value) if name in WRITTEN else _without_secrets(name, value, name.startswith(FREE_TEXT))
+            WRITTEN[name](value) if name in WRITTEN else _without_secrets(name, value, bool(FREE_TEXT.match(name)))
         )
         for name, value in wanted.items()
     }
@@ -476,7 +429,13 @@ def refuse_unknown(requester: str, known: Sequence[str]) -> None:
 
 
 def judge_workflow(
-    workflow: Workflow, subject: Subject, launched: Mapping[str, t.Any], now: datetime, valid_minutes: int
+    workflow: Workflow,
+    subject: Subject,
+    launched: Mapping[str, t.Any],
+    now: datetime,
+    valid_minutes: int,
+    *,
+    is_bound: Callable[[str], bool],
 ) -> list[Approval]:
     """The approvals in AWX that count, for the report.
 
@@ -487,10 +446,10 @@ def judge_workflow(
     :raises RefusedError: a variable differs, or too few people approved in time.
     """
     told = workflow.variables
-    shown = Subject(subject.operation, str(told.get("resilience_cluster", "")), bound(told, subject.operation))
+    shown = Subject(subject.operation, str(told.get("resilience_cluster", "")), bound(told, is_bound))
     refuse_differences(
         shown,
-        Subject(subject.operation, subject.cluster, bound(launched, subject.operation)),
+        Subject(subject.operation, subject.cluster, bound(launched, is_bound)),
         "in the workflow's variables, which approvers see",
         next_step="launch the workflow again, with the same variables for the workflow and this job",
     )

@@ -27,9 +27,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
     unit_names,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.lint import Source
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import LOADER, TOP, declared
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import expressions, page
 
-TOP = Path(__file__).resolve().parents[3]
 #: The runbooks of this collection.
 RUNBOOKS = TOP / "playbooks" / "runbooks"
 #: Text in a playbook that asks for an approval. Every operation begins with these tasks.
@@ -43,12 +43,7 @@ _HAZARD = re.compile(r'Hazard\(\s*"(\w+)"')
 _READING = "postgresql"
 
 
-#: The loader in C is ten times as fast, and a person may wait for a runbook during an outage. It is not always
-#: installed.
-_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-
-
-class _Dates(_LOADER):  # type: ignore[misc, valid-type]
+class _Dates(LOADER):  # type: ignore[misc, valid-type]
     """Reads dates as text, because a JSON schema needs text."""
 
 
@@ -56,7 +51,7 @@ _Dates.add_constructor("tag:yaml.org,2002:timestamp", yaml.SafeLoader.construct_
 
 
 def _yaml(text: str) -> t.Any:
-    return yaml.load(text, Loader=_LOADER)  # noqa: S506 - a SafeLoader
+    return yaml.load(text, Loader=LOADER)  # noqa: S506 - a SafeLoader
 
 
 def loaded(text: str) -> t.Any:
@@ -137,7 +132,7 @@ def known_to_run(of: Iterable[Source], books: Iterable[Runbook]) -> Known:
     """What a run needs to know: names of playbooks, and the documentation of the modules that its steps use."""
     modules = {step.task.module for book in books for step in book.steps if step.task and step.task.module}
     return Known(
-        playbooks=frozenset(path.stem for path in (TOP / "playbooks").glob("*.yml")),
+        playbooks=frozenset(declared().playbooks),
         modules=dict(one for name in modules for one in _modules(name)),
         expressions={text: expressions.read(text) for one in of for text in _tests(one.document)},
     )
@@ -147,16 +142,16 @@ def known(of: Iterable[Source]) -> Known:
     """Everything that these runbooks may name. Of links and tests, only those in the runbooks are checked."""
     of = list(of)
     alerts, metrics = alert_rules()
-    playbooks = {path.stem: path.read_text(encoding="utf-8") for path in (TOP / "playbooks").glob("*.yml")}
+    playbooks = declared().playbooks
     links, unseen = _links({link for source in of for link in _references(source.document)})
     return Known(
         alerts=frozenset(alerts),
         metrics=frozenset(metrics),
         components=_components(),
         playbooks=frozenset(playbooks),
-        approved=frozenset(name for name, text in playbooks.items() if _ASKS.search(text)),
+        approved=frozenset(name for name in playbooks if "resilience_approval" in declared().inputs(name)),
         modules=dict(_modules()),
-        variables=frozenset(_variables(playbooks.values())),
+        variables=frozenset(declared().options),
         units=frozenset(_units()),
         links=links,
         unseen=unseen,
@@ -204,15 +199,6 @@ def _documentation(path: Path) -> str | None:
         if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") == "DOCUMENTATION":
             return str(ast.literal_eval(node.value))
     return None
-
-
-def _variables(playbooks: Iterable[str]) -> Iterator[str]:
-    """The variables that playbooks and their tasks read, and the options of roles."""
-    tasks = (path.read_text(encoding="utf-8") for path in (TOP / "playbooks" / "tasks").rglob("*.yml"))
-    for text in [*playbooks, *tasks]:
-        yield from _VARIABLE.findall(text)
-    for path in (TOP / "roles").glob("*/meta/argument_specs.yml"):
-        yield from _yaml(path.read_text(encoding="utf-8"))["argument_specs"]["main"].get("options", {})
 
 
 def _units() -> Iterator[str]:

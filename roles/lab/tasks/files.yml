@@ -124,7 +124,7 @@
   loop: "{{ lab_ssh_addresses.keys() }}"
   no_log: true
   vars:
-    lab_password: "{{ (lookup('ansible.builtin.file', lab_path ~ '/secrets.yml') | from_yaml).resilience_login_password }}"
+    lab_password: "{{ (lookup('ansible.builtin.file', lab_path ~ '/secrets.yml') | from_yaml).lab_login_password }}"
   when: not ansible_check_mode and lab_login != 'root' and (lab_path ~ '/hosts/' ~ item ~ '/passwords') is not exists
 
 - name: files | Write the list of trusted signers of evidence

@@ -25,7 +25,7 @@ def test_make_starts_a_lab_only_for_measurements_that_need_one() -> None:
 def test_make_bench_finds_every_module_of_the_measurements() -> None:
     # Without MAKEFLAGS, because `make unit` passes its own options to this make.
     outside = {name: value for name, value in os.environ.items() if not name.startswith("MAKE")}
-    recipe = subprocess.run(["make", "-n", "bench", "ONLY=imports"], cwd=TOP, env=outside, check=True,
+    recipe = subprocess.run(["make", "-n", "bench", "ONLY=misspelt"], cwd=TOP, env=outside, check=True,
                             capture_output=True, text=True).stdout  # fmt: skip
     [start] = [line for line in recipe.splitlines() if "tests/bench/run.py" in line]
     subprocess.run(f"{start} --help", shell=True, cwd=TOP, env=outside, check=True, capture_output=True)

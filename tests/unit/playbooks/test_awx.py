@@ -34,15 +34,15 @@ SEEN: t.Final = {"pg-a1": "unseen", "pg-a2": "standby"}
 def test_an_empty_answer_of_a_survey_counts_as_not_set(tmp_path: Path, answer: str | None) -> None:
     """The inventory's value counts, as if the question did not exist."""
     assert len(NAMES) > 100
-    inventory = {"all": {"hosts": {"localhost": {"ansible_connection": "local", "resilience_candidate": "pg-a2"}}}}
+    inventory = {"all": {"hosts": {"localhost": {"ansible_connection": "local", "resilience_verify_host": "pg-a2"}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump(inventory))
-    left = "{{ query('ansible.builtin.varnames', '^resilience_') | sort | join(' ') }} {{ resilience_candidate }}"
+    left = "{{ query('ansible.builtin.varnames', '^resilience_') | sort | join(' ') }} {{ resilience_verify_host }}"
     shown = {"name": "Show", "ansible.builtin.debug": {"msg": f"left: {left}."}}
     (tmp_path / "own.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": [shown]}]))
     (tmp_path / "callback_plugins").symlink_to(PLAYBOOKS / "callback_plugins")
     given = json.dumps({**dict.fromkeys(NAMES, answer), "resilience_region": "a"})
     ended = played(tmp_path, "own.yml", "-e", given)
-    assert "left: resilience_candidate resilience_region pg-a2." in ended.stdout, ended.stdout + ended.stderr
+    assert "left: resilience_region resilience_verify_host pg-a2." in ended.stdout, ended.stdout + ended.stderr
 
 
 def planned(folder: Path, members: dict[str, str], *options: str, **approved: t.Any) -> t.Any:

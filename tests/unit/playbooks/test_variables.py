@@ -15,8 +15,8 @@ import pytest
 import yaml
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
-#: The data of a runbook contain no tasks.
-FILES = sorted(path for path in PLAYBOOKS.rglob("*.yml") if path.name != "runbook.yml")
+#: The data of a runbook and the declared inputs contain no tasks.
+FILES = sorted(path for path in PLAYBOOKS.rglob("*.yml") if path.name != "runbook.yml" and path.suffixes == [".yml"])
 INCLUDES = ("ansible.builtin.include_tasks", "ansible.builtin.import_tasks")
 #: Keys of a task or a play that contain other tasks.
 BELOW = ("pre_tasks", "tasks", "post_tasks", "block", "rescue", "always")
@@ -66,7 +66,7 @@ def on_this_node(path: Path) -> list[str]:
 
 def test_tasks_on_the_control_node_do_not_become_root() -> None:
     """Drills are an exception, because their lab runs there. The keyword become is weaker than the variable."""
-    paths = [*PLAYBOOKS.glob("*.yml"), *(PLAYBOOKS / "tasks").rglob("*.yml")]
+    paths = [path for path in FILES if path.parent == PLAYBOOKS or path.is_relative_to(PLAYBOOKS / "tasks")]
     found = {path.name: on_this_node(path) for path in paths if not path.name.startswith("control")}
     assert {name: tasks for name, tasks in found.items() if tasks} == {}
 

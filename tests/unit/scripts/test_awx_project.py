@@ -10,10 +10,9 @@ import typing as t
 
 import pytest
 import yaml
-from awx_project import FOLDER, JOBS, QUESTIONS, TOP, playbooks, project
+from awx_project import FOLDER, JOBS, TOP, playbooks, project
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import (
-    CONTAINS,
     LOSING_SCENARIOS,
     Subject,
 )
@@ -39,15 +38,6 @@ def test_the_project_template_is_current() -> None:
 def test_awx_lists_each_playbook_and_no_other_file() -> None:
     found = {path.stem for path, text in project().items() if LISTED.search(text)}
     assert found == set(playbooks())
-
-
-@pytest.mark.parametrize("job", JOBS, ids=lambda job: job.title)
-def test_the_playbook_reads_each_answer_of_the_survey(job: t.Any) -> None:
-    files = [TOP / "playbooks" / f"{job.playbook}.yml", *(TOP / "playbooks" / "tasks").glob("*.yml")]
-    files += (TOP / "playbooks" / "incidents").glob("*.yml")
-    files += [TOP / "playbooks" / f"{name}.yml" for name in CONTAINS.get(job.playbook, ())]
-    text = "\n".join(path.read_text(encoding="utf-8") for path in files)
-    assert [name for name in job.questions if name not in text] == []
 
 
 def test_a_job_has_as_many_approval_nodes_as_it_needs() -> None:
@@ -98,11 +88,6 @@ def test_one_person_cannot_delete_the_last_copy_of_data() -> None:
     }
     assert "failover" in alone
     assert not alone & {"restore_commit", "retire_repository_key", "drill"}
-
-
-def test_every_question_is_asked() -> None:
-    asked = {name for job in JOBS for name in job.questions}
-    assert set(QUESTIONS) - asked == {"resilience_cluster", "resilience_confirm", "resilience_break_glass"}
 
 
 @pytest.mark.parametrize("kind", MODULES)

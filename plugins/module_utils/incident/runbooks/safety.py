@@ -117,7 +117,7 @@ def _too_few_approvals(book: Runbook, _context: Context) -> Iterator[Fault]:
 def _asked_for(step: Step) -> int:
     if step.task is None or step.task.playbook is None or step.task.check:
         return 0
-    return Subject(step.task.playbook, "", bound(step.task.variables, step.task.playbook)).needed
+    return Subject(step.task.playbook, "", bound(step.task.variables)).needed
 
 
 def _no_way_back(book: Runbook, _context: Context) -> Iterator[Fault]:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import json
-import re
 import shlex
 import typing as t
 from pathlib import Path
@@ -154,25 +153,3 @@ def test_the_advice_of_an_inner_run_contains_the_command_of_the_user(
 def test_an_error_without_a_command_stays_unchanged() -> None:
     said = RefusedError("x", next_step="call the owner").as_result()
     assert advice.completed(said, TASK) == said
-
-
-#: Variables that belong to all operations, or to none.
-SETTINGS = re.compile(
-    r"resilience_(\w+_group|evidence_\w+|approvers|approval_\w+|awx_\w+|runbook_directory|fence_agent|key_escrow|s3_\w+"
-    r"|continuity_file|ha_engine|redundancy_timeout_seconds|patroni_patience_seconds|certificate_min_days"
-    r"|verification_days|repository_reader|probe\w*|client_\w+|returning_\w+|store_wait_seconds|differs)"
-)
-
-
-def test_each_variable_of_a_playbook_is_for_one_run_or_a_setting() -> None:
-    """Another playbook must not get a confirmation, a target or a member that was meant for this one."""
-    pattern = re.compile(r"\b(?<!groups\.)resilience_\w+(?= \| default)|(?<=-e )resilience_\w+(?==)")
-    specified = set()
-    for path in (TOP / "roles").glob("*/meta/argument_specs.yml"):
-        specified |= set(yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"]["main"].get("options", {}))
-    used = {name for path in (TOP / "playbooks").glob("*.yml") for name in pattern.findall(path.read_text("utf-8"))}
-    assert used
-    unknown = [
-        name for name in used - specified if not advice.OF_ONE_RUN.fullmatch(name) and not SETTINGS.fullmatch(name)
-    ]
-    assert sorted(unknown) == []

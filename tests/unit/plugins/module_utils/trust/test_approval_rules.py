@@ -24,6 +24,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval
     read,
     same_person,
 )
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import declared
 
 NOW = datetime(2026, 11, 23, 9, 12, 3, 500_000, tzinfo=timezone.utc)
 FAILOVER = Subject("failover", "orders", {"resilience_candidate": "pg-a2"})
@@ -31,6 +32,10 @@ LOSING = Subject("failover", "orders", {"resilience_accept_loss": "region a is g
 ANNA = Signed("r.json.anna.sig", ("anna@example.org",), "SHA256:anna")
 BOB = Signed("r.json.bob.sig", ("bob@example.org",), "SHA256:bob")
 CARL = Signed("r.json.carl.sig", ("carl@example.org",), "SHA256:carl")
+
+
+def is_bound(name: str) -> bool:
+    return declared().is_bound(name, "restore")
 
 
 def judged(*signatures: Signed, subject: Subject = FAILOVER, **given: t.Any) -> list[dict[str, t.Any]]:
@@ -126,7 +131,7 @@ def test_the_request_contains_all_parameters_that_affect_data() -> None:
         "ansible_user": "root",
     }
     same = {"resilience_restore_exclusive": "true", "resilience_restore_repo": "2"}
-    assert bound(given, "restore") == {**same, "resilience_objectives": {"rpo_seconds": "300"}}
+    assert bound(given, is_bound) == {**same, "resilience_objectives": {"rpo_seconds": "300"}}
 
 
 @pytest.mark.parametrize("name", ["rejoin", "restore"])
@@ -141,9 +146,9 @@ def test_data_are_kept_only_if_ansible_reads_the_value_as_true(name: str, keep: 
     """Otherwise, one person could delete data with an empty value, although the approver accepted a run that keeps
     them.
     """
-    given = bound({f"resilience_{name}_keep": keep}, name)
+    given = bound({f"resilience_{name}_keep": keep})
     assert Subject(name, "orders", given).needed == people
-    assert (given != bound({}, name)) is True
+    assert (given != bound({})) is True
 
 
 def test_a_request_can_be_written_and_read_again() -> None:
@@ -248,18 +253,18 @@ def test_the_request_contains_only_ids_of_secrets() -> None:
     agent = {"path": "/usr/sbin/fence_ipmilan", "options": {"password": "hunter2"}}
     given = {"resilience_fence_agent": agent, "resilience_cipher_passphrase": "hunter3",
              "resilience_cipher_passphrases_old": {1: "hunter4"}}  # fmt: skip
-    told = bound(given, "rotate_repository_key")
+    told = bound(given)
     assert set(told) == set(given) and "hunter" not in json.dumps(told)
-    approved = bound(given, "failover")
+    approved = bound(given, is_bound)
     assert set(approved) == {"resilience_fence_agent"}
     for other in ({**agent, "path": "/bin/true"}, {**agent, "options": {"password": "x"}}):
-        assert bound({"resilience_fence_agent": other}, "failover") != approved
+        assert bound({"resilience_fence_agent": other}) != approved
 
 
 def test_an_approved_configuration_binds_the_application_without_its_secrets() -> None:
     given = {"application_command": "/opt/shop", "application_environment": {"URL": "postgres://shop:hunter2@db"},
              "application_secret_files": [{"dest": "/etc/shop.key", "content": "hunter3"}]}  # fmt: skip
-    told = bound(given, "configure")
+    told = bound(given)
     assert set(told) == set(given) and "hunter" not in json.dumps(told)
 
 
@@ -326,7 +331,7 @@ VARIABLES = {"resilience_cluster": "orders", "resilience_candidate": "pg-a2", "r
 
 def asked(*nodes: Node, subject: Subject = FAILOVER, told: dict[str, t.Any] | None = None) -> list[dict[str, t.Any]]:
     workflow = Workflow("41", "carl", VARIABLES if told is None else told, nodes)
-    return judge_workflow(workflow, subject, dict(subject.parameters), NOW, 60)
+    return judge_workflow(workflow, subject, dict(subject.parameters), NOW, 60, is_bound=is_bound)
 
 
 def test_an_approval_node_before_this_job_counts() -> None:
@@ -372,9 +377,9 @@ def test_the_workflow_must_show_the_operation_to_its_approvers() -> None:
 def test_values_of_the_inventory_need_not_be_in_the_workflow() -> None:
     subject = Subject("failover", "orders", {"resilience_objectives": {"rpo_seconds": "300"}})
     workflow = Workflow("41", "carl", {"resilience_cluster": "orders"}, [APPROVED])
-    assert judge_workflow(workflow, subject, {}, NOW, 60)
+    assert judge_workflow(workflow, subject, {}, NOW, 60, is_bound=is_bound)
     with pytest.raises(RefusedError, match="resilience_objectives is"):
-        judge_workflow(workflow, subject, {"resilience_objectives": {"rpo_seconds": 300}}, NOW, 60)
+        judge_workflow(workflow, subject, {"resilience_objectives": {"rpo_seconds": 300}}, NOW, 60, is_bound=is_bound)
 
 
 # Break glass ----------------------------------------------------------------------------------------------------------

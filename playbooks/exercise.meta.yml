@@ -1,0 +1,63 @@
+---
+short_description: &purpose Exercise the continuity plan.
+description: |
+  No exercise changes the database.
+argument_specs:
+  exercise:
+    short_description: *purpose
+    examples: |
+      ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due, and the next drills
+      … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
+      … -e resilience_exercise=communication                                         # a real message to each contact
+    includes: [known_cluster, continuity]
+    options:
+      resilience_exercise:
+        description: "What to do: show what is due, prepare or record a tabletop exercise, or send a message to each contact."
+        type: str
+        choices: [review, tabletop, communication]
+        default: review
+      resilience_runbook:
+        description: The runbook of a tabletop exercise.
+        type: str
+      resilience_exercise_record:
+        description: The result of a tabletop exercise. The empty record explains its fields.
+        type: dict
+      resilience_exercise_answers:
+        description: For people without a receiver, the time until they answered a call, such as `4 min` or `never`.
+        type: dict
+      resilience_exercise_seconds:
+        description: Seconds to wait for the answers of the contacts.
+        type: int
+        default: 900
+        context: {setting: true}
+      resilience_gameday_start:
+        description: The first day of the schedule, such as 2027-01-04. By default tomorrow.
+        type: str
+        context: {setting: true}
+      resilience_gameday_weeks:
+        description: Weeks of the schedule, at most 53.
+        type: int
+        default: 13
+        context: {setting: true}
+      resilience_gameday_per_week:
+        description: Scenarios in each week.
+        type: int
+        default: 1
+        context: {setting: true}
+      resilience_gameday_weekday:
+        description: The working day of the drills.
+        type: str
+        default: tuesday
+        context: {setting: true}
+      resilience_gameday_people:
+        description: Who leads, in turn. By default the people of the plan.
+        type: list
+        elements: str
+        context: {setting: true}
+      resilience_gameday_file:
+        description: Markdown file for the schedule.
+        type: path
+        context: {setting: true}
+    return:
+      resilience_exercise_due: The exercises that are due.
+      resilience_gameday_plan: The schedule of drills.
