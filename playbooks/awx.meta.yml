@@ -24,6 +24,16 @@ argument_specs:
         required: true
         no_log: true
         context: {setting: true}
+      aap_validate_certs:
+        description: Whether to verify AWX's certificate.
+        type: bool
+        default: true
+        context: {setting: true}
+      resilience_evidence_key:
+        description: Private key without a passphrase with which jobs sign evidence.
+        type: path
+        required: true
+        context: {setting: true}
       resilience_awx_project:
         description: Project in AWX that holds the folder `awx` of this collection.
         type: str

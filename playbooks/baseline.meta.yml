@@ -22,7 +22,7 @@ argument_specs:
         type: bool
         default: false
       resilience_baseline_weeks:
-        description: Age in weeks of the oldest samples that count.
+        description: Age in weeks of the oldest samples that count. More than 4 needs `resilience_incidents`.
         type: int
         default: 4
         context: {setting: true}

@@ -11,6 +11,9 @@ argument_specs:
       … -e resilience_continuity_strict=true                                    # also fail for a promise without proof
     includes: [known_cluster]
     options:
+      resilience_cluster:
+        description: The cluster's name. By default the plan's cluster.
+        type: str
       resilience_continuity_file:
         description: The plan. By default `continuity.yml` beside the inventory.
         type: path

@@ -25,6 +25,7 @@ argument_specs:
         description: Seconds that clients write before the fault.
         type: int
         default: 3
+        context: {setting: true}
       resilience_drill_recognise:
         description: Whether `detect` must name the runbook before the recovery.
         type: bool

@@ -12,6 +12,11 @@ argument_specs:
       ansible-playbook fraiseql.resilience.drill_summary -e resilience_cluster=lab -e resilience_evidence_series=<word>
     includes: [known_cluster]
     options:
+      resilience_evidence_series:
+        description: The name that the drills were run with.
+        type: str
+        required: true
+        context: {setting: true}
       resilience_scenarios:
         description: Scenarios that the series must contain.
         type: list

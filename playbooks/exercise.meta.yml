@@ -9,8 +9,12 @@ argument_specs:
       ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due, and the next drills
       … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
       … -e resilience_exercise=communication                                         # a real message to each contact
-    includes: [known_cluster, continuity]
+    includes: [known_cluster]
     options:
+      resilience_continuity_file:
+        description: The plan. By default `continuity.yml` beside the inventory.
+        type: path
+        context: {setting: true}
       resilience_exercise:
         description: "What to do: show what is due, prepare or record a tabletop exercise, or send a message to each contact."
         type: str

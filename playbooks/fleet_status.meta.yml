@@ -14,6 +14,9 @@ argument_specs:
       … -e resilience_fleet_task_timeout=600      seconds that a host has for each task; 300 by default
     includes: [known_cluster]
     options:
+      resilience_cluster:
+        description: Not allowed here. Use `resilience_clusters`.
+        type: str
       resilience_clusters:
         description: Names or patterns, such as orders,shop_*. By default all clusters of the inventory.
         type: list

@@ -16,6 +16,9 @@ argument_specs:
       … -e resilience_fleet_verify_timeout=7200    seconds for each cluster; one day by default
     includes: [known_cluster, verify]
     options:
+      resilience_cluster:
+        description: Not allowed here. Use `resilience_clusters`.
+        type: str
       resilience_clusters:
         description: Names or patterns, such as orders,shop_*. By default all clusters of the inventory.
         type: list

@@ -18,7 +18,9 @@ argument_specs:
         type: str
         context: {question: "Why may data be lost?"}
       resilience_rejoin_keep:
-        description: Whether to keep the WAL and the rows that only a returning member has. They are the only proof of lost rows.
+        description: >-
+          Whether to keep the WAL and the rows that only a returning member has. They are the only proof of lost rows. Only for the engine
+          `manual`.
         type: bool
         default: true
       resilience_rejoin_patience_seconds:

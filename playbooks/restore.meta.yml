@@ -48,7 +48,9 @@ argument_specs:
         type: bool
         default: true
       resilience_lost_region:
-        description: The region that is lost with the repository host. The members of the other regions are restored from the object store.
+        description: >-
+          The region that is lost with the repository host. The members of the other regions are restored from the object store. Needs
+          `resilience_accept_loss`.
         type: str
         context: {question: Lost region}
       resilience_accept_loss:
@@ -56,5 +58,5 @@ argument_specs:
         type: str
         context: {question: "Why may data be lost?"}
       resilience_accept_unfenced:
-        description: The reason to restore without proof that a silent member is fenced. It may still accept writes.
+        description: The reason to restore without proof that the members of the lost region are fenced. Two people must approve this.
         type: str

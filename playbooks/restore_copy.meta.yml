@@ -11,7 +11,7 @@ argument_specs:
     includes: [known_cluster]
     options:
       resilience_copy_host:
-        description: The member that runs the copy. A standby is best.
+        description: The member that runs the copy. It must not be the repository host. A standby is best.
         type: str
         required: true
       resilience_restore_time:

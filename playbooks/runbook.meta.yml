@@ -14,6 +14,17 @@ argument_specs:
     includes: [begin, backup, failback, failover, repository_audit, repository_restore, restore, restore_table, retire_repository_key,
                rotate_certificates, site, status, verify]
     options:
+      resilience_cluster:
+        description: The name of the cluster. Needed to check or run a runbook.
+        type: str
+        context: {bound: false, question: Cluster}
+      resilience_accept_loss:
+        description: The reason why rows may be lost. The evidence shows this reason.
+        type: str
+        context: {question: "Why may data be lost?"}
+      resilience_candidate:
+        description: The member to promote. By default the playbook chooses.
+        type: str
       resilience_runbook:
         description: Name of the runbook, or its beginning.
         type: str
@@ -81,7 +92,7 @@ argument_specs:
         type: int
         context: {setting: true}
       resilience_statement_seconds:
-        description: "For `pool_exhausted`: seconds after which a statement is cancelled."
+        description: "For `pool_exhausted`: seconds after which a statement is cancelled, and an idle transaction is ended."
         type: int
         default: 3
         context: {setting: true}

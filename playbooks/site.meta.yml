@@ -15,6 +15,17 @@ argument_specs:
       ansible-playbook -i inventory.yml fraiseql.resilience.site -e resilience_adopt=orders    # a running cluster that others built
     includes: [configuration_trial]
     options:
+      resilience_cluster:
+        description: The cluster to set up. By default each cluster of the inventory.
+        type: str
+      postgresql_begin_allowed:
+        description: Whether a new cluster may be created if no member has data.
+        type: bool
+        default: true
+      pgbackrest_switch_allowed:
+        description: Whether a host may switch to another key. Leave this to `rotate_repository_key`.
+        type: bool
+        default: false
       resilience_adopt:
         description: Name of a running cluster that others built, and that this playbook may adopt.
         type: str

@@ -47,6 +47,8 @@ class CallbackModule(CallbackBase):
 
     def __init__(self) -> None:
         super().__init__()
+        # A run that another one has started gets all variables of that run, which has checked them.
+        self._checked = advice.HANDED_OVER in os.environ
         self._worked = False
         self._silent: set[str] = set()
         self._observers: set[str] = set()
@@ -57,8 +59,9 @@ class CallbackModule(CallbackBase):
         given = load_extra_vars(playbook._loader)
         for name in [name for name, value in given.items() if name.startswith("resilience_") and value in (None, "")]:
             del given[name]
-        # A run that another one has started gets all variables of that run, which has checked them.
-        if advice.HANDED_OVER not in os.environ:
+        # Only once: before a second playbook, the hosts also have the variables that tasks have set.
+        if not self._checked:
+            self._checked = True
             try:
                 _check_variables(playbook, given)
             except InputError as error:
@@ -117,14 +120,13 @@ class CallbackModule(CallbackBase):
 
 
 def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:
+    declared, names = inputs.declared(), inputs.playbooks_of(context.CLIARGS["args"], playbook._loader)
+    # A mistake of one cluster must not hide the status of the others.
+    fleet = bool(names) and all("resilience_clusters" in declared.inputs(name) for name in names)
+    hosts = [] if fleet else inputs.of_hosts(playbook.get_plays()[0].get_variable_manager(), given)
+    typed = {str(name): inputs.readable(value) for name, value in given.items()}
     # Each job of a workflow in AWX gets the variables of all its jobs.
-    files = () if "awx_workflow_job_id" in given else context.CLIARGS["args"]
-    mistake_rules.demand_correct(
-        inputs.declared(),
-        inputs.playbooks_of(files, playbook._loader),
-        {str(name): inputs.readable(value) for name, value in given.items()},
-        inputs.of_hosts(playbook.get_plays()[0].get_variable_manager(), given),
-    )
+    mistake_rules.demand_correct(declared, [] if "awx_workflow_job_id" in given else names, typed, hosts)
 
 
 def _judge(result: t.Any, *, failed: bool) -> None:

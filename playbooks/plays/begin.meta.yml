@@ -31,6 +31,11 @@ argument_specs:
         description: Your name in the list of approvers. By default AWX's user, or the user that runs Ansible.
         type: str
         context: {bound: false}
+      resilience_severity:
+        description: The severity of the fault. It decides which approvers a request names.
+        type: str
+        choices: [sev1, sev2, sev3]
+        context: {bound: false}
       resilience_approval_mode:
         description: "Who approves operations: no one, people with SSH keys, or approval nodes in AWX."
         type: str

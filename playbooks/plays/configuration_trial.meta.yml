@@ -8,11 +8,12 @@ argument_specs:
     includes: [approved]
     options:
       postgresql_restart_allowed:
-        description: Whether standbys may restart, one after the other, if their new settings need it.
+        description: Whether standbys may restart if their new settings need it. `configure` then restarts the primary through a switchover.
         type: bool
         default: false
       postgresql_restart_primary_allowed:
-        description: Whether the primary may restart, too. Clients then cannot write for some seconds.
+        description: >-
+          Whether the primary may also restart without a switchover, which a lower `max_connections` needs. Open transactions fail.
         type: bool
         default: false
       resilience_configure_deadline_seconds:

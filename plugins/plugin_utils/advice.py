@@ -211,12 +211,13 @@ def _settings(line: Line) -> list[str | dict[str, t.Any]]:
 
 
 def _emptied(line: Line, variables: Mapping[str, t.Any]) -> dict[str, t.Any]:
-    """An empty value for each input that a file gave to this run. The next playbook reads that file, too."""
+    """An empty value for each input that a file may have given to this run. The next playbook reads that file, too."""
     if not any(isinstance(one, str) for one in line["given"]):
         return {}
-    typed = {name for one in line["given"] if isinstance(one, dict) for name in one}
-    names = declared().of_one_run - declared().of_roles.keys() - typed - {"resilience_confirm"}
-    return {name: "" for name in sorted(names) if name in variables}
+    # A typed value, even an empty one, may hide that of a file.
+    given = {*variables, *(name for one in line["given"] if isinstance(one, dict) for name in one)}
+    names = declared().of_one_run - declared().of_roles.keys() - {"resilience_confirm"}
+    return dict.fromkeys(sorted(names & given), "")
 
 
 def _without(given: str | dict[str, t.Any], unwanted: t.Callable[[str], t.Any]) -> str | dict[str, t.Any]:

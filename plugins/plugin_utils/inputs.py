@@ -46,7 +46,7 @@ def playbooks_of(files: Sequence[str], loader: t.Any) -> list[str]:
 
 
 def of_hosts(manager: t.Any, given: Mapping[str, t.Any]) -> list[dict[str, t.Any]]:
-    """The inventory's variables for each host of the named cluster. Without a name, for the hosts of all clusters.
+    """The inventory's variables for localhost and each host of the named cluster. Without a name, of all clusters.
 
     No template is evaluated, and an encrypted value is None.
 
@@ -56,7 +56,7 @@ def of_hosts(manager: t.Any, given: Mapping[str, t.Any]) -> list[dict[str, t.Any
     inventory = manager._inventory
     group = inventory.groups.get(str(given.get("resilience_cluster")))
     found = []
-    for host in group.get_hosts() if group else inventory.hosts.values():
+    for host in [*(group.get_hosts() if group else inventory.hosts.values()), inventory.get_host("localhost")]:
         # If the run needs a file that cannot be read, Ansible says so itself.
         with contextlib.suppress(AnsibleError):
             variables = manager.get_vars(host=host, include_hostvars=False)

@@ -199,8 +199,8 @@ def test_the_requester_cannot_approve(workflow: Workflow, plan: Job) -> None:
     assert f"was approved by {REQUESTER}, who launched the workflow" in error
 
 
-def test_an_inventory_that_changed_after_the_plan_is_refused(lab: Lab, workflow: Workflow, plan: Job) -> None:
-    error = refused(workflow, plan, COLLEAGUE, resilience_candidate=lab.standbys[-1])
+def test_an_inventory_that_changed_after_the_plan_is_refused(workflow: Workflow, plan: Job) -> None:
+    error = refused(workflow, plan, COLLEAGUE, resilience_objectives={"rpo_seconds": 9000})
     assert "The plan changed after it was approved. Variables of the inventory changed" in error
 
 

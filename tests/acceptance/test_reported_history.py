@@ -213,8 +213,8 @@ def test_a_member_that_has_lost_its_wal_still_counts_for_its_commits(fresh_lab: 
     lab.said("pg-a1", f"systemctl kill --signal=KILL {UNIT}; systemctl stop {UNIT}; find {DATA} -mindepth 1 -delete")
     lab.said("pg-a2", f"systemctl stop {UNIT} && rm {DATA}/pg_wal/0*")
     lab.said("pg-b1", f"systemctl start {UNIT}")
-    for playbook, reason in (("restore", "the WAL of pg-a2 "), ("failover", "more bytes of WAL")):
-        refused = lab.play(playbook, tmp_path, seconds=SECONDS, lost_primary="pg-a1")
+    for playbook, lost, reason in (("restore", None, "the WAL of pg-a2 "), ("failover", "pg-a1", "more bytes of WAL")):
+        refused = lab.play(playbook, tmp_path, seconds=SECONDS, lost_primary=lost)
         assert refused.rc != 0 and reason in refused.said, refused.said[-4000:]
 
     lab.play("failover", tmp_path, seconds=SECONDS, lost_primary="pg-a1", accept_loss="a test")

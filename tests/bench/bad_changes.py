@@ -134,7 +134,9 @@ def apply(bench: Bench, change: Change) -> Result:
     text = " ".join(said.split())
     recap = said[said.rfind("PLAY RECAP") :]
     missed = [
-        "" if re.search(r"(?:failed|unreachable)=[1-9]", recap) else "the playbook did not fail",
+        ""
+        if re.search(r"(?:failed|unreachable)=[1-9]", recap) or "Nothing was changed." in said
+        else "the playbook did not fail",
         "" if ended(said) == change.ends else f"it was {ended(said)}, not {change.ends}",
         "" if change.says in text else f"the reason does not say {change.says!r}",
         "" if same else "files or settings are not the old ones",

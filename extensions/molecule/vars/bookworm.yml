@@ -12,5 +12,3 @@ lab_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }
 resilience_cluster: lab
 resilience_confirm: lab
 resilience_evidence_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/evidence/bookworm"
-# The other region lags behind, so that this drill has rows to lose, to count and to keep.
-resilience_drill_region_behind_seconds: 1

@@ -11,7 +11,7 @@ import typing as t
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.module_utils.errors import RequiredError, UnsupportedError
+from ansible.module_utils.errors import UnsupportedError
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.declared_rules import Declared, Spec
@@ -114,15 +114,16 @@ def _is_slip(one: str, other: str) -> bool:
 
 
 def _wrong_value(name: str, value: t.Any, option: Spec) -> Iterator[str]:
-    # A template may ask a vault, which may be down in a disaster.
-    if value in (None, "") or not _is_literal(value):
+    """Ansible's own messages would show the value or its keys, which may be secret."""
+    if value in (None, ""):
         return
-    for error in ArgumentSpecValidator({name: dict(option)}).validate({name: value}).errors:
-        if isinstance(error, RequiredError | UnsupportedError):
-            yield f"{name} has wrong keys: {error.msg.rstrip('.')}."
-        else:
-            # Ansible's message would show the value, which may be a secret.
-            yield f"{name} must be {_wanted(option)}."
+    try:
+        errors = list(ArgumentSpecValidator({name: dict(option)}).validate({name: value}).errors)
+    except (TypeError, ValueError, ArithmeticError, AttributeError) as error:  # Ansible expects only what JSON has
+        errors = [error]
+    # A template is not evaluated, because it may ask a vault that is down in a disaster.
+    if any(isinstance(error, UnsupportedError) for error in errors) or (errors and _is_literal(value)):
+        yield f"{name} must be {_wanted(option)}."
 
 
 def _is_literal(value: t.Any) -> bool:
@@ -136,10 +137,11 @@ def _is_literal(value: t.Any) -> bool:
 def _wanted(option: Spec) -> str:
     if "choices" in option:
         return f"one of {', '.join(map(str, option['choices']))}"
-    if "options" in option:
-        return "as the reference describes it"
     if option["type"] == "list":
-        return f"a list in which each item is {_wanted({'type': option.get('elements', 'str')})}"
+        item = {**option, "type": option.get("elements", "str")}
+        return f"a list in which each item is {_wanted(item)}"
+    if "options" in option:
+        return f"a dictionary with correct values for these keys: {', '.join(option['options'])}"
     return TYPES.get(option["type"], "a text")
 
 

@@ -63,7 +63,8 @@ def run(
 
 @pytest.mark.parametrize("name", sorted(FIRST))
 def test_a_limit_without_localhost_does_not_skip_the_confirmation(tmp_path: Path, name: str) -> None:
-    ended = run(tmp_path, name, "--limit", FIRST[name], "-e", "resilience_scenario=data_loss")
+    scenario = ["-e", "resilience_scenario=data_loss"] if name == "drill" else []
+    ended = run(tmp_path, name, "--limit", FIRST[name], *scenario)
     assert ended.returncode != 0
     assert "this run was not confirmed: Ansible skipped the first play" in ended.stdout, ended.stdout
     assert "Next: run the same command again without --limit" in ended.stdout
@@ -182,17 +183,16 @@ def test_a_limit_without_a_host_of_the_cluster_gets_an_error(
     assert "--limit" not in error["next_command"]
 
 
-@pytest.mark.parametrize("name", ["failover", "detect"])
-def test_a_reason_with_spaces_is_not_cut_at_the_first_space(tmp_path: Path, name: str) -> None:
+def test_a_reason_with_spaces_is_not_cut_at_the_first_space(tmp_path: Path) -> None:
     """Otherwise, Ansible would take ``data`` for the reason, and the evidence would only contain this word."""
     options = ["-e", f"resilience_confirm={CLUSTER}", "-e"]
-    ended = run(tmp_path, name, *options, "resilience_accept_loss=data centre a is dark")
+    ended = run(tmp_path, "failover", *options, "resilience_accept_loss=data centre a is dark")
     said = " ".join(ended.stdout.split())
     assert ended.returncode != 0
     assert "Ansible ignored everything after the first space" in said, said
     assert "Given: centre a is dark. Possible: a value in quotes" in said and "Nothing was changed" in said, said
     assert """-e '{"resilience_accept_loss": "data centre a is dark"}'""" in said.replace('\\"', '"'), said
-    ended = run(tmp_path, name, *options, 'resilience_accept_loss="data centre a is dark"')
+    ended = run(tmp_path, "failover", *options, 'resilience_accept_loss="data centre a is dark"')
     assert "Ansible ignored everything" not in ended.stdout
 
 

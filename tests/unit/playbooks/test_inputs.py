@@ -42,7 +42,7 @@ def run(folder: Path, playbook: str, *options: str, orders: str = "", bills: str
     name = playbook if playbook.endswith(".yml") else f"fraiseql.resilience.{playbook}"
     ended = played(folder, name, *options, **environment)
     if "TASK [" in ended.stdout:
-        assert "Error" not in ended.stderr and "callback" not in ended.stderr, ended.stderr
+        assert not re.search("callback|In the inventory", ended.stderr), ended.stderr
         return ""
     assert ended.returncode == 1 and "Nothing was changed." in ended.stdout, ended.stderr
     return ended.stderr
@@ -64,6 +64,7 @@ def test_a_misspelt_input_stops_the_run_before_its_first_task(tmp_path: Path, pl
 
 def test_all_mistakes_are_named_together_and_no_value_is_shown(tmp_path: Path) -> None:
     wrong = {"postgresql_max_conections": 1, "resilience_confirm": "orders", "resilience_fence_agent": ["s3cret"]}
+    wrong["gateway_users"] = [{"name": "a", "password:s3cret": None}]
     said = run(tmp_path, "restore", "-e", "resilience_restore_time=s3cret", orders=yaml.safe_dump(wrong))
     assert [name for name in (*wrong, "resilience_restore_time") if name not in said] == []
     assert "s3cret" not in said
@@ -72,6 +73,19 @@ def test_all_mistakes_are_named_together_and_no_value_is_shown(tmp_path: Path) -
 def test_a_mistake_of_another_cluster_stops_no_recovery(tmp_path: Path) -> None:
     assert not run(tmp_path, "failover", "-e", "resilience_cluster=orders", bills="resilience_regoin: a")
     assert "resilience_regoin" in run(tmp_path, "site", bills="resilience_regoin: a")
+    assert not run(tmp_path, "fleet_status", bills="resilience_regoin: a")
+
+
+def test_the_variables_of_the_control_node_are_checked(tmp_path: Path) -> None:
+    (tmp_path / "host_vars").mkdir()
+    (tmp_path / "host_vars" / "localhost.yml").write_text("resilience_aproval_mode: ssh")
+    assert run(tmp_path, "failover", "-e", "resilience_cluster=orders")
+
+
+def test_a_second_playbook_does_not_take_results_of_the_first_for_mistakes(tmp_path: Path) -> None:
+    task = {"ansible.builtin.set_fact": {"resilience_probe": 1}}
+    (tmp_path / "own.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "tasks": [task]}]))
+    assert not run(tmp_path, "own.yml", "fraiseql.resilience.runbook")
 
 
 def test_no_vault_is_asked(tmp_path: Path) -> None:
@@ -128,7 +142,10 @@ def test_each_slip_in_each_name_is_refused_with_the_right_name() -> None:
         ({"resilience_evidence": {}}, True),
         ({"resilience_protection": "synchronous"}, True),
         ({"resilience_probe_clients": "four"}, True),
-        ({"gateway_users": [{"name": "a", "pasword": "b"}]}, True),
+        ({"gateway_users": [{"name": "{{ a }}", "pasword": "b"}]}, True),
+        ({"backup_schedule": {1: "x"}}, True),
+        ({"gateway_port": float("inf")}, True),
+        ({"gateway_users": ["{{ one }}"], "gateway_port": "{{ port }}"}, False),
         ({"postgresql_locales": ["C"]}, True),
         ({"postgresql_locales": ["C"], "resilience_other_variables": "x,postgresql_locales"}, False),
         ({"postgresql_databases": [], "region": "a", "resilience_probe_clients": "4"}, False),

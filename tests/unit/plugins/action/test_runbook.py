@@ -32,8 +32,8 @@ VERIFY = """
 - hosts: "{{ resilience_cluster }}:&observers"
   gather_facts: false
   tasks:
-    - ansible.builtin.command: "sleep {{ resilience_look_seconds }}"
-      when: resilience_look_seconds is defined
+    - ansible.builtin.command: "sleep {{ cellar_look_seconds }}"
+      when: cellar_look_seconds is defined
     - ansible.builtin.slurp: {src: "{{ inventory_dir }}/water"}
       register: water
     - ansible.builtin.assert:
@@ -49,8 +49,8 @@ RESPOND = """
       args: {chdir: "{{ inventory_dir }}"}
     - ansible.builtin.shell: |
         echo {{ resilience_rack }} >>drained
-        printf '%s %s' '{{ resilience_secret | default() }}' '{{ resilience_vaulted | default() }}' >secrets
-        {{ resilience_drains | default('printf none >water') }}
+        printf '%s %s' '{{ cellar_secret | default() }}' '{{ cellar_vaulted | default() }}' >secrets
+        {{ cellar_drains | default('printf none >water') }}
       args: {chdir: "{{ inventory_dir }}"}
 """
 
@@ -62,7 +62,7 @@ APPROVED = """
   tasks:
     - ansible.builtin.include_tasks: TOP/playbooks/tasks/begin.yml
       vars: {operation: respond, runbook: cellar_wet}
-    - ansible.builtin.copy: {content: none, dest: "{{ resilience_folder }}/water", mode: "0600"}
+    - ansible.builtin.copy: {content: none, dest: "{{ cellar_folder }}/water", mode: "0600"}
 - ansible.builtin.import_playbook: TOP/playbooks/runbooks/end.yml
   vars: {runbook: cellar_wet}
 """.replace("TOP", str(catalogue.TOP))
@@ -192,7 +192,7 @@ def test_a_step_is_ended_at_its_time_limit_with_the_outcome_unknown(cellar: Cell
     step(cellar.book, "look")["seconds"] = 2
     step(cellar.book, "choose")["branches"][0]["test"] = "'did not end' in steps.look.said | join"
     begin = time.monotonic()
-    ended = cellar.run(resilience_look_seconds=255.771, resilience_runbook_parameters={})
+    ended = cellar.run(cellar_look_seconds=255.771, resilience_runbook_parameters={})
     assert time.monotonic() - begin < 250
     assert "unknown: the step did not end within 2 s and was stopped → choose" in ended.stdout, ended.stdout
     # Only some ways need this parameter, so the run asks for it at its step.
@@ -207,7 +207,7 @@ def test_a_step_is_ended_at_its_time_limit_with_the_outcome_unknown(cellar: Cell
 
 def test_a_run_stops_for_a_question_and_continues_with_the_answer(cellar: Cellar) -> None:
     cellar.water("still")
-    first = cellar.run(resilience_drains="true")
+    first = cellar.run(cellar_drains="true")
     assert first.returncode != 0
     said = " ".join(first.stdout.split())
     assert "cellar_wet needs a person at step choose: Does it still rise?" in said, first.stdout
@@ -246,7 +246,7 @@ def test_an_answer_does_not_count_if_the_state_has_changed_since(cellar: Cellar)
 
 @pytest.mark.acceptance
 def test_a_killed_run_continues_with_its_last_step(cellar: Cellar) -> None:
-    process = cellar.start(resilience_drains="sleep 255.772")
+    process = cellar.start(cellar_drains="sleep 255.772")
     eventually(lambda: cellar.drained == 1)
     process.kill()
     process.wait(60)
@@ -265,9 +265,9 @@ def test_a_killed_run_continues_with_its_last_step(cellar: Cellar) -> None:
 
 @pytest.mark.acceptance
 def test_a_second_run_on_the_same_cluster_is_refused(cellar: Cellar) -> None:
-    process = cellar.start(resilience_drains="sleep 255.773")
+    process = cellar.start(cellar_drains="sleep 255.773")
     eventually(lambda: cellar.drained == 1)
-    second = cellar.run(resilience_drains="sleep 255.773")
+    second = cellar.run(cellar_drains="sleep 255.773")
     process.terminate()
     process.wait(60)
     assert second.returncode != 0
@@ -292,7 +292,7 @@ def test_a_step_that_waits_for_an_approval_runs_once_it_is_there(cellar: Cellar)
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(key)], check=True)
             approvers.write(f'{name} namespaces="resilience-approval@fraiseql" {key.with_suffix(".pub").read_text()}')
     asked = {"resilience_approval_mode": "ssh", "resilience_approvers": str(cellar.folder / "approvers")}
-    asked |= {"resilience_folder": str(cellar.folder), "resilience_requester": "carl"}
+    asked |= {"cellar_folder": str(cellar.folder), "resilience_requester": "carl"}
     asked["resilience_runbook_parameters"] = {}
     first = cellar.run(**asked)
     assert first.returncode != 0
@@ -319,9 +319,9 @@ def test_secrets_are_neither_on_a_command_line_nor_in_the_evidence(cellar: Cella
     (cellar.folder / "vault-password").write_text("open sesame\n")
     sealed = VaultLib([("house", VaultSecret(b"open sesame"))]).encrypt("swordfish", vault_id="house").decode()
     body = "".join(f"  {line}\n" for line in sealed.splitlines())
-    (cellar.folder / "vaulted.yml").write_text(f"resilience_vaulted: !vault |\n{body}")
+    (cellar.folder / "vaulted.yml").write_text(f"cellar_vaulted: !vault |\n{body}")
     options = ["--vault-id", "house@vault-password", "-e", "@vaulted.yml"]
-    (cellar.folder / "secret.json").write_text('{"resilience_secret": "hunter2"}')
+    (cellar.folder / "secret.json").write_text('{"cellar_secret": "hunter2"}')
     ended = cellar.run("run", *options, "-e", "@secret.json")
     assert ended.returncode == 0, ended.stdout
     assert (cellar.folder / "secrets").read_text() == "hunter2 swordfish"

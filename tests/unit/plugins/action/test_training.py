@@ -65,7 +65,7 @@ def training(control: t.Any, *options: str) -> subprocess.CompletedProcess[str]:
 
 
 def said(done: subprocess.CompletedProcess[str]) -> str:
-    return " ".join(done.stdout.split())
+    return " ".join((done.stdout + done.stderr).split())
 
 
 def under_way(control: t.Any, **changed: t.Any) -> Kept:

@@ -106,4 +106,4 @@ def test_an_invalid_type_is_refused_before_a_host_is_asked(
     play: t.Callable[..., Played], given: dict[str, t.Any]
 ) -> None:
     played = play([], **given)
-    assert played.rc != 0 and "resilience_backup_type must be full, diff or incr" in played.said and played.asked == []
+    assert played.rc != 0 and f"{next(iter(given))} must be" in played.said and played.asked == []
