@@ -36,8 +36,7 @@
     - name: Check that the backup started
       fraiseql.resilience.require:
         that: asked.rc | default(1) == 0
-        # The program's message ends with the same advice.
-        message: "No backup was started: {{ (error.msg | default(asked.stderr | default(asked.msg, true))).split(' Next: ') | first }}"
+        message: "No backup was started: {{ error.problem | default(asked.stderr | default(asked.msg, true)) }}"
         next_step: "{{ error.next_step | default(omit) }}"
         next_variables: "{{ error.next_variables | default(omit) }}"
       vars:

@@ -252,7 +252,7 @@
     - name: Check that every reachable member has rejoined
       fraiseql.resilience.require:
         that: refused | length == 0
-        message: "{{ refused | join(' and ') }} did not rejoin: {{ (error.msg | default('')).split(' Next: ') | first }}"
+        message: "{{ refused | join(' and ') }} did not rejoin: {{ error.problem | default(error.msg) | default('') }}"
         next_step: "{{ error.next_step | default(omit) }}"
         next_playbook: "{{ error.next_playbook | default(omit) }}"
         next_variables: "{{ error.next_variables | default(omit) }}"

@@ -35,7 +35,7 @@
       or overtaken.primary | default('', true) == plan.candidate
     message: >-
       pg_receivewal on {{ repository }} may hold acknowledged rows that {{ plan.candidate }} does not have, and its WAL could not be read:
-      {{ (received.msg | default('no answer')).split(' Next: ') | first }} The WAL of {{ plan.candidate }} ends at {{ plan.candidate_lsn }}.
+      {{ received.problem | default(received.msg) | default('no answer') }} The WAL of {{ plan.candidate }} ends at {{ plan.candidate_lsn }}.
       No member was promoted
     next_step: >-
       {{ received.next_step | default('repair the connection to ' ~ repository ~ ', or accept the loss with -e resilience_accept_loss=<reason>') }}

@@ -14,7 +14,7 @@
         that: false
         message: >-
           {{ cluster.primary }} is primary, but clients could not commit through the gateway:
-          {{ ansible_failed_result.msg.split(' Next: ') | first }}
+          {{ ansible_failed_result.problem | default(ansible_failed_result.msg) }}
         next_playbook: detect
         changed: true
 

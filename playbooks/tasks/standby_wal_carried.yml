@@ -29,7 +29,7 @@
       or resilience_accept_loss | default('', true) | length > 0
     message: >-
       {{ plan.candidate }} lacks {{ plan.confirmed_bytes }} bytes of WAL that may hold acknowledged rows, and they could not be copied from
-      {{ plan.held_by }}: {{ (ahead.msg | default('no answer')).split(' Next: ') | first }} No member was promoted
+      {{ plan.held_by }}: {{ ahead.problem | default(ahead.msg) | default('no answer') }} No member was promoted
     next_step: >-
       {{ ahead.next_step | default('repair the connection to %s, then run this command again' | format(plan.held_by)) }}. Or promote the
       member with this WAL, with -e resilience_candidate={{ plan.held_by }}, or accept the loss with -e resilience_accept_loss=<reason>

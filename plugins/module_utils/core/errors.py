@@ -65,9 +65,14 @@ class ResilienceError(Exception):
         self.changed = changed
 
     def as_result(self) -> dict[str, t.Any]:
-        """The error as arguments of ``fail_json``. ``msg`` holds the complete text, the other fields hold its parts."""
+        """The error as arguments of ``fail_json``.
+
+        ``msg`` holds the complete text, ``problem`` the text without the next step, and the other fields their parts.
+        """
+        advice = "" if self.next_step is None else f" Next: {self.next_step.rstrip('.')}."
         result: dict[str, t.Any] = {
-            "msg": self._story(),
+            "msg": self._problem() + advice,
+            "problem": self._problem(),
             "error": type(self).__name__,
             "changed": self.changed,
         }
@@ -77,14 +82,12 @@ class ResilienceError(Exception):
                 result[key] = dict(value) if isinstance(value, t.Mapping) else value
         return result
 
-    def _story(self) -> str:
+    def _problem(self) -> str:
         parts = [self.message if self.message.endswith("?") else self.message.rstrip(".") + "."]
         if self.given is not None:
             parts.append(f"Given: {self.given}.")
         if self.possible is not None:
             parts.append(f"Possible: {self.possible}.")
-        if self.next_step is not None:
-            parts.append(f"Next: {self.next_step.rstrip('.')}.")
         return " ".join(parts)
 
     def _advised(self) -> str | None:
