@@ -167,9 +167,7 @@ class ProbeControl:
             )
 
     def _prune(self) -> None:
-        # An earlier version wrote ledgers to the folder of config.json.
-        known = [*self.folder.glob("*.jsonl"), *self.ledgers.glob("*.jsonl")]
-        ledgers = sorted(known, key=lambda path: path.lstat().st_mtime, reverse=True)
+        ledgers = sorted(self.ledgers.glob("*.jsonl"), key=lambda path: path.lstat().st_mtime, reverse=True)
         for path in ledgers[KEPT_LEDGERS - 1 :]:
             owned_files.remove(path)
             owned_files.remove(self.lost_path(path))

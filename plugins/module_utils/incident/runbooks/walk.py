@@ -320,6 +320,5 @@ def as_fields(done: Done) -> dict[str, t.Any]:
 
 
 def _done(event: Mapping[str, t.Any]) -> Done:
-    # Evidence of earlier versions lacks these two fields.
-    answer, drill = event.get("answer", ""), event.get("drill", False)
+    answer, drill = event["answer"], event["drill"]
     return Done(event["step"], event["outcome"], tuple(event["said"]), event["to"], event["by"], answer, drill)

@@ -147,11 +147,10 @@ def test_a_stopped_probe_is_not_stopped_again(host: Host) -> None:
 
 
 def test_old_ledgers_are_removed_and_the_newest_stay(host: Host) -> None:
-    """This includes ledgers in the directory of earlier versions."""
     folder = host.folder / "state/drill"
     (folder / "ledgers").mkdir(parents=True)
     for number in range(15):
-        ledger = folder / ("ledgers" if number > 9 else "") / f"{number:02}.jsonl"
+        ledger = folder / "ledgers" / f"{number:02}.jsonl"
         ledger.write_text("")
         os.utime(ledger, (number, number))
         (folder / f"{number:02}.lost").write_text("")
