@@ -32,6 +32,8 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks impor
 
 TOP = Path(__file__).resolve().parent.parent
 COLLECTION = "fraiseql.resilience"
+#: The documentation fragment of a module that gets no page.
+INTERNAL = f"{COLLECTION}.internal\n"
 BEGIN = "<!-- begin variables: written by `make docs` from meta/argument_specs.yml -->"
 END = "<!-- end variables -->"
 BEGIN_SEVERITIES = "<!-- begin severities: written by `make docs` from roles/cluster/vars/main.yml -->"
@@ -81,11 +83,12 @@ def playbook_page(name: str) -> str:
 
 
 def plugin_pages() -> dict[Path, str]:
-    """One page for each module and callback, and their index."""
+    """One page for each plugin and public module, and the index of the reference."""
     pages: dict[Path, str] = {}
     rows: list[str] = []
     for kind, folder in PLUGIN_TYPES.items():
-        names = sorted(path.stem for path in (TOP / "plugins" / folder).glob("*.py") if path.stem != "__init__")
+        paths = [path for path in (TOP / "plugins" / folder).glob("*.py") if path.stem != "__init__"]
+        names = sorted(path.stem for path in paths if INTERNAL not in path.read_text(encoding="utf-8"))
         for name, documentation in described(kind, names).items():
             pages[TOP / "docs" / "reference" / folder / f"{name}.md"] = plugin_page(name, kind, documentation)
             rows.append(

@@ -19,6 +19,7 @@ description:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
   - fraiseql.resilience.alertmanager
+  - fraiseql.resilience.internal
 attributes:
   idempotent:
     support: none

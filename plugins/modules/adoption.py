@@ -18,6 +18,7 @@ description:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
   - fraiseql.resilience.adopted_member
+  - fraiseql.resilience.internal
 attributes:
   idempotent:
     support: partial

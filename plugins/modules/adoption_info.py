@@ -19,6 +19,7 @@ description:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
   - fraiseql.resilience.adopted_member
+  - fraiseql.resilience.internal
 options:
   authority:
     description: Certificate of the inventory's authority, in PEM. It must have signed the server's present certificate.

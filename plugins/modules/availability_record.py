@@ -16,6 +16,7 @@ description:
     result. This module reads the record, and changes nothing.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   month:
     description: The month in UTC, such as V(2026-11). The default is the last 30 days.

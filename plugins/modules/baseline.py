@@ -20,6 +20,7 @@ description:
   - With too few samples, the module fails and changes nothing.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   check_mode:
     support: full

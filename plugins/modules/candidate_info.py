@@ -21,6 +21,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   operation:
     description: The operation that needs a new primary.

@@ -22,6 +22,7 @@ description:
   - The repositories store the manifest, encrypted like the backups. The result of this task contains no data.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   idempotent:
     support: none

@@ -18,6 +18,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   idempotent:
     support: partial

@@ -19,6 +19,7 @@ description:
   - If the host cannot be reached, does not answer in time or has no space, the task warns. It does not fail.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   state:
     description:

@@ -18,6 +18,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   files:
     description: The files and directories, in the order in which the module creates them.

@@ -20,6 +20,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   diff_mode:
     support: full

@@ -22,6 +22,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   check_mode:
     details: In check mode, the module makes these checks, and returns the number of clients and the open transactions.

@@ -20,6 +20,7 @@ description:
   - P(fraiseql.resilience.history_problem#filter) judges the results.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   primary:
     description: RV(primary), as the module returned it on the primary.

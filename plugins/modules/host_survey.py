@@ -20,6 +20,7 @@ description:
     create. After an interrupted run, the next run thus recognises these files.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   state:
     description: V(surveyed) changes nothing. V(claimed) also records the places as created by this collection.

@@ -18,6 +18,7 @@ description:
     several runs can write at the same time, and a host that was away gets the missing lines with the next run.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   state:
     description: V(read) returns the journals. V(added) adds O(journal) and O(files) to the copy.

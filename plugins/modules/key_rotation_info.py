@@ -17,6 +17,7 @@ description:
   - An earlier key can be retired when the serving key's repositories alone reach back O(retention_days) days.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   state:
     description: >-

@@ -16,6 +16,7 @@ description:
   - The playbook C(rotate_passwords) proves with it that the earlier passwords do not work any more.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   passfiles:
     description: Password files in the format of libpq. Files that do not exist are ignored.

@@ -20,6 +20,7 @@ description:
   - The module refuses O(state=lost) on a member that has no other repository.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   stanza:
     description: Name of the stanza.

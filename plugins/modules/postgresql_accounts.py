@@ -20,6 +20,7 @@ description:
   - The server stores passwords as SCRAM-SHA-256 and does not log them.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   roles:
     description: Roles to create or change.

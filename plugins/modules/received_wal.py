@@ -20,6 +20,7 @@ description:
     To copy this WAL, run V(measured) and V(taken) on that standby with O(source=standby).
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   state:
     description:

@@ -17,6 +17,7 @@ description:
   - Each message goes through a temporary Alertmanager that has only this receiver.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   idempotent:
     support: partial

@@ -22,6 +22,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   target_lsn:
     description: WAL position (LSN) that the recovery must reach. The module fails if the recovery ended before it.

@@ -18,6 +18,7 @@ description:
   - The timestamp in the row is only a label. It is not the time of the commit.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   name:
     description: Name of the marker.

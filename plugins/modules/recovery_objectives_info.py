@@ -20,6 +20,7 @@ description:
   - A verdict other than V(passed) does not fail the task, so that the evidence can still be written.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   account:
     description:

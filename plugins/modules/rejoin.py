@@ -25,6 +25,7 @@ description:
     sets up such a host.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 options:
   primary:
     description: Name of the primary to follow, as M(fraiseql.resilience.cluster_info) returns it.

@@ -18,6 +18,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   cluster:
     description: The result of M(fraiseql.resilience.cluster_info).

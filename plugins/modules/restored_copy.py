@@ -17,6 +17,7 @@ description:
   - After O(hours), systemd ends the copy and removes its files.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   check_mode:
     details: In check mode, the module checks the host and its disk space, and restores nothing.

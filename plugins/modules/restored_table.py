@@ -19,6 +19,7 @@ description:
   - If a run is killed, its temporary copy ends, and the next run replaces a table that was not finished.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
+  - fraiseql.resilience.internal
 attributes:
   check_mode:
     details: >-

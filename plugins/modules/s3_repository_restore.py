@@ -24,6 +24,7 @@ description:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
   - fraiseql.resilience.s3
+  - fraiseql.resilience.internal
 options:
   before:
     description:

@@ -18,6 +18,7 @@ description:
   - Reads the catalogs of each database with the role that can only read. It loads no library.
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   repositories:
     description: Whether to check, too, that each repository answers this member.

@@ -20,6 +20,7 @@ author:
   - FraiseQL contributors (@fraiseql)
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
+  - fraiseql.resilience.internal
 options:
   cmd:
     description: The command, for a POSIX shell. It also runs in check mode, so it must not change anything.

@@ -20,6 +20,7 @@ author:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes.info_module
   - fraiseql.resilience.client_write
+  - fraiseql.resilience.internal
 options:
   function:
     description: >-

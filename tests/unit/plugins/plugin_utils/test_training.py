@@ -215,7 +215,7 @@ def test_steps_since_the_fault_are_read_from_the_clusters_evidence(kept: trainin
     for utc, cluster in [("2026-11-28T09:00:00.000000Z", "lab"), ("2026-11-28T10:02:00.000000Z", "orders"),
                          ("2026-11-28T10:11:00.000000Z", "lab"), ("2026-11-28T10:05:00.000000Z", "lab")]:  # fmt: skip
         bundle = evidence(kept, "runbook", utc, cluster=cluster)
-        done = {"step": "look", "outcome": "failure", "said": [], "to": "", "by": ""}
+        done = {"step": "look", "outcome": "failure", "said": [], "to": "", "by": "", "answer": "", "drill": False}
         bundle.timeline.append(walk.ENDED, utc=utc, **done)
     found = training.taken(kept, OVER, BOOKS, Trusted(None))
     assert (found.first_utc, found.done) == ("2026-11-28T10:05:00.000000Z", ("look",))
