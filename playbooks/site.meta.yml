@@ -18,6 +18,7 @@ argument_specs:
       resilience_cluster:
         description: The cluster to set up. By default each cluster of the inventory.
         type: str
+        context: {bound: false}
       postgresql_begin_allowed:
         description: Whether a new cluster may be created if no member has data.
         type: bool

@@ -55,7 +55,7 @@ def test_another_playbook_gets_inventory_login_and_settings(typed: t.Callable[..
     assert words("rejoin", {}, TASK) == [
         "bin/ansible-playbook", "-i", "hosts.yml", "-i", "h1,", "--user=anna", "--ask-become-pass",
         "--vault-id=a@b.txt", "fraiseql.resilience.rejoin", "-e", "@more.yml", "-e", "postgresql_port=6432",
-        "-e", "resilience_cluster=lab", "-e", "resilience_confirm=lab",
+        "-e", '{"resilience_accept_loss": ""}', "-e", "resilience_cluster=lab", "-e", "resilience_confirm=lab",
     ]  # fmt: skip
 
 
