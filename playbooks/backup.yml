@@ -64,6 +64,7 @@
       ansible.builtin.set_stats:
         data:
           resilience_backup: "{{ backup_line }}"
+          resilience_result: ["The backup of {{ resilience_cluster }} in repository {{ resilience_backup_repo | default(1) }} has passed."]
       when: not ansible_check_mode
 
     - name: Check that the backup passed all checks

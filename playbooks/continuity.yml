@@ -13,6 +13,7 @@
       ansible.builtin.set_stats:
         data:
           resilience_continuity_result: "{{ {'verdict': checked.verdict, 'html': checked.html, 'json': checked.json} }}"
+          resilience_result: ["Verdict: {{ checked.verdict }}", "Page: {{ checked.html }}"]
 
     - name: Require a plan without contradictions
       fraiseql.resilience.require:

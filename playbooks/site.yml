@@ -138,6 +138,11 @@
   gather_facts: false
   roles:
     - fraiseql.resilience.gateway
+  tasks:
+    - name: Keep the gateway's address for the result
+      ansible.builtin.set_stats:
+        data:
+          resilience_result: ["Applications connect to {{ resilience_cluster }} with: host={{ resilience_address }} port={{ gateway_port }}"]
 
 - name: Copy missing timeline history files to new repositories
   hosts: "{{ resilience_cluster | default('all') }}:&{{ resilience_members_group | default('members') }}"

@@ -47,6 +47,7 @@
       ansible.builtin.set_stats:
         data:
           resilience_status: "{{ ready.status }}"
+          resilience_result: ["Verdict: {{ ready.verdict }}. {{ ready.summary }}"]
 
     - name: Check that clients can write and the cluster can be recovered
       fraiseql.resilience.require:

@@ -4,6 +4,7 @@ minor_changes:
     line or in the inventory, stops the run before its first task.
   - Four secrets of the lab have new names. Remove an existing lab once, with ``make lab-down``.
   - Modules that are only steps of the playbooks are marked as internal, and have no reference page.
+  - A run ends with its result in a few lines, also with Ansible's default settings. ``site`` ends with the address to connect to.
 security_fixes:
   - An approval also covers the limits by which runbooks end sessions, and whether members may restart.
   - A printed command no longer passes an accepted loss on to the next playbook if a file after ``-e`` has given it.

@@ -1,16 +1,17 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ansible loads a callback beside a playbook by itself, so each playbook of this collection ends with a clear error."""
+"""Ansible loads a callback beside a playbook by itself, so each playbook of this collection ends with its result."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: resilience_result
 type: notification
-short_description: Name the cause and the next command if a playbook could not do its work
+short_description: End each run with its verdict, its evidence and the next command
 description:
   - Before the first task, refuses variables that are misspelt, misplaced or of the wrong type.
+  - Ends a run with its result in a few lines.
   - Fails a run in which C(--limit), C(--tags) or the inventory left no task. Ansible would report success.
   - If a run ends because Ansible cannot reach a host, names this host and the next command.
   - Ends a failed run with "Nothing was changed." if no task on any host has changed anything. Evidence does not count.
@@ -24,7 +25,7 @@ author:
 import os
 import typing as t
 
-from ansible import context
+from ansible import constants, context
 from ansible.plugins.callback import CallbackBase
 from ansible.utils.vars import load_extra_vars
 
@@ -35,7 +36,10 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import mistake_rules
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, inputs, untrusted
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, closing, inputs, untrusted
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
+
+EVIDENCE = ("fraiseql.resilience.evidence", "evidence")
 
 
 class CallbackModule(CallbackBase):
@@ -52,6 +56,8 @@ class CallbackModule(CallbackBase):
         self._worked = False
         self._silent: set[str] = set()
         self._observers: set[str] = set()
+        self._of_evidence: list[str] = []
+        self._failures: dict[str, closing.Failure] = {}
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
         untrusted.guard_variables()
@@ -78,9 +84,12 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_ok(self, result: t.Any) -> None:
         _judge(result, failed=False)
+        if result.task.action in EVIDENCE and result.result.get("sealed"):
+            self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
 
     def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:  # noqa: ARG002
         _judge(result, failed=True)
+        self._failures[result.host.name] = closing.Failure(result.task.get_name(), result.result.get("next_command"))
 
     def v2_runner_retry(self, result: t.Any) -> None:
         _judge(result, failed=False)
@@ -97,12 +106,26 @@ class CallbackModule(CallbackBase):
             self.v2_runner_on_unreachable(result)
 
     def v2_playbook_on_stats(self, stats: t.Any) -> None:
+        # A runbook reports for its steps, and programs read the output of a callback for JSON.
+        if advice.HANDED_OVER not in os.environ and "json" not in str(constants.DEFAULT_STDOUT_CALLBACK):
+            self._say_result(stats)
         if stats.failures:  # the failed task has said why
             self._say_if_unchanged()
         elif self._silent:
             self._say(unreachable(sorted(self._silent), self._observers))
         elif not self._worked:
             self._end(nothing_done())
+
+    def _say_result(self, stats: t.Any) -> None:
+        lines = list(self._of_evidence)
+        if left_open := current.opened():
+            lines.append(f"Evidence, not sealed: {left_open.path}")
+        lines += closing.of_failures({host: one for host, one in self._failures.items() if stats.failures.get(host)})
+        if self._worked and not stats.failures and not self._silent:
+            lines += dict.fromkeys(stats.custom.get("_run", {}).get(closing.OWN_LINES, []))
+        if lines:
+            self._display.banner("RESULT")
+            self._display.display("\n".join(lines))
 
     def _end(self, error: ResilienceError) -> t.NoReturn:
         self._say(error)

@@ -11,8 +11,7 @@ type: aggregate
 short_description: Show the phases of an operation as they are reached
 description:
   - Prints one line for each mark of M(fraiseql.resilience.rto_timer), with the seconds since the fault (or since the
-    operation
-    began), and the place of the evidence at the end.
+    operation began).
   - Writes each failed task and each unreachable host to the open evidence, so that an operation that was aborted says
     why.
   - Beside any other display, with C(callbacks_enabled = fraiseql.resilience.recovery_clock).
@@ -75,7 +74,6 @@ class CallbackModule(CallbackBase):
         self._task_began = time.monotonic()
         self._task_shown = True
         self._play_shown = ""
-        self._paths: list[tuple[str, str | None]] = []
 
     # what Ansible tells -----------------------------------------------------------------------------------------------
 
@@ -123,11 +121,6 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_stats(self, stats: t.Any) -> None:
         self._waiting_for("")
-        left_open = current.opened()
-        if left_open is not None:
-            self._say(f"\nevidence, not sealed: {left_open.path}", "yellow")
-        for path, verdict in self._paths:
-            self._say(f"\n{verdict or 'evidence'}: {path}", COLOURS.get(verdict or ""))
         if self._alone and (stats.failures or stats.dark):
             hosts = ", ".join(sorted({*stats.failures, *stats.dark}))
             self._say(f"\nstopped: {hosts}", "red")
@@ -141,11 +134,10 @@ class CallbackModule(CallbackBase):
     def _evidence(self, answer: t.Mapping[str, t.Any]) -> None:
         if "table" in answer:
             self._say("\n" + "\n".join(answer["table"]), None)
+            self._say(f"\n{answer['verdict']}: {answer['path']}", COLOURS.get(answer["verdict"]))
         if answer.get("joined") is False and answer.get("path"):
             what = " ".join(filter(None, (answer["operation"], answer.get("scenario"))))
             self._say(f"{what} on {answer['cluster']}, evidence in {answer['path']}", "bright blue")
-        if answer.get("sealed") or "table" in answer:
-            self._paths.append((answer["path"], answer["verdict"]))
         for check in answer.get("report", answer).get("checks", []) if isinstance(answer, dict) else []:
             self._say(f"{check['verdict']:>9}  {check['name']}: {check['reason']}", COLOURS.get(check["verdict"]))
 

@@ -115,3 +115,43 @@ def test_nothing_was_changed_is_true_of_the_whole_run(
 
 def test_a_step_of_a_runbook_does_not_speak_for_the_earlier_steps(tmp_path: Path) -> None:
     assert not says_unchanged(tmp_path, [REFUSE], RESILIENCE_COMMAND_LINE=FROM_A_RUNBOOK)
+
+
+OPENED: t.Final = {"fraiseql.resilience.evidence": {"state": "opened", "operation": "failover", "cluster": "orders"}}
+OWN_LINE: t.Final = {"ansible.builtin.set_stats": {"data": {"resilience_result": ["connect here"]}}}
+
+
+def sealed(verdict: str, **report: t.Any) -> dict[str, t.Any]:
+    checks = [{"name": "no_row_lost", "verdict": verdict, "reason": "12 rows"}]
+    return {"fraiseql.resilience.evidence": {"state": "sealed", "report": {"checks": checks, **report}}}
+
+
+def result_of(folder: Path, *tasks: dict[str, t.Any], hosts: str = "a") -> str:
+    """What follows the recap of a run with these tasks, with Ansible's default settings."""
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": LOCAL, "hosts": {"a": {}, "b": {}}}}))
+    play = {"hosts": hosts, "gather_facts": False, "tasks": list(tasks)}
+    (folder / "own.yml").write_text(yaml.safe_dump([play, {"import_playbook": "fraiseql.resilience.runbook"}]))
+    return played(folder, "own.yml").stdout.partition("\nRESULT *")[2]
+
+
+def test_a_run_ends_with_its_verdict_its_outage_and_its_evidence(tmp_path: Path) -> None:
+    said = result_of(tmp_path, OPENED, sealed("unknown", rto_seconds=2.84))
+    [folder] = (tmp_path / "evidence").glob("*-failover-orders")
+    assert all(part in said for part in ("unknown", "no_row_lost", "2.8 s", str(folder))), said
+    assert "RPO" not in said
+
+
+def test_a_failure_on_several_hosts_is_one_line_and_hides_the_lines_of_a_success(tmp_path: Path) -> None:
+    said = result_of(tmp_path, OWN_LINE, {**REFUSE, "name": "Fence"}, hosts="all")
+    assert said.count("Fence") == 1 and "connect here" not in said, said
+
+
+def test_a_rescued_failure_is_no_result(tmp_path: Path) -> None:
+    said = result_of(tmp_path, {"block": [{**REFUSE, "name": "Fence"}], "rescue": [OWN_LINE]}, hosts="all")
+    assert said.count("connect here") == 1 and "Fence" not in said, said
+
+
+def test_a_failed_run_ends_with_its_open_evidence_and_its_next_command(tmp_path: Path) -> None:
+    advised = {"fraiseql.resilience.require": {"that": "false", "message": "refused", "next_playbook": "status"}}
+    said = result_of(tmp_path, OPENED, advised)
+    assert "not sealed" in said and "fraiseql.resilience.status" in said, said

@@ -63,7 +63,6 @@ def test_phases_appear_beside_ansibles_usual_output(control: t.Any) -> None:
     assert answer.rc == 0, answer.stdout
     assert "TASK [a mark]" in answer.stdout
     assert "T+  0.00 s  fault             host killed\n" in answer.stdout
-    assert f"passed: {answer.folder}" in answer.stdout
     assert "\x1b" not in answer.stdout
 
 
@@ -81,7 +80,6 @@ def test_as_the_only_output_it_shows_only_phases(control: t.Any) -> None:
         "one",
         "two",
         "   passed  no_row_lost: 12 of 12",
-        f"passed: {answer.folder}",
     ]
 
 
@@ -89,7 +87,6 @@ def test_as_the_only_output_it_shows_complete_errors(control: t.Any) -> None:
     answer = control.play([OPENED, FAILING], **ALONE)
     assert answer.rc != 0
     assert "failed: observer: Fence\nnon-zero return code: no answer\n" in answer.stdout
-    assert f"evidence, not sealed: {answer.folder}" in answer.stdout
     assert "stopped: observer" in answer.stdout
 
 

@@ -1,0 +1,50 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The few lines that end a run: what happened, what clients felt, the verdict, the evidence, the next command."""
+
+from __future__ import annotations
+
+import typing as t
+from collections.abc import Iterator, Mapping
+
+#: A playbook without evidence passes its own lines to set_stats under this name.
+OWN_LINES: t.Final = "resilience_result"
+
+
+class Failure(t.NamedTuple):
+    task: str
+    next_command: str | None
+
+
+def of_evidence(report: Mapping[str, t.Any], path: str) -> Iterator[str]:
+    """:param report: a sealed report.json."""
+    operation = " ".join(filter(None, (report["operation"], report["scenario"])))
+    yield f"Verdict: {report['verdict']}, for {operation} of {report['cluster']}"
+    if doubts := [check["name"] for check in report["checks"] if check["verdict"] != "passed"]:
+        yield f"Not passed: {', '.join(dict.fromkeys(doubts))}"
+    if felt := list(_felt(report)):
+        yield f"Probe clients: {'; '.join(felt)}"
+    yield f"Evidence{'' if report['evidence']['signed'] else ', not signed'}: {path}"
+
+
+def _felt(report: Mapping[str, t.Any]) -> Iterator[str]:
+    """Only figures that were measured."""
+    if report["rto_seconds"] is not None:
+        yield f"outage of {report['rto_seconds']:.1f} s"
+    counts = report["transactions"] or {}
+    if None not in (counts.get("failed"), counts.get("unknown")):
+        yield f"{counts['failed']} transactions failed, {counts['unknown']} ended in doubt"
+    if report["rpo"]["transactions"] is not None:
+        yield f"RPO {report['rpo']['transactions']} transactions"
+
+
+def of_failures(failures: Mapping[str, Failure]) -> Iterator[str]:
+    """One line for each task, however many hosts it failed on.
+
+    :param failures: by host, the failure that ended its run.
+    """
+    for task in dict.fromkeys(one.task for one in failures.values()):
+        yield f"Failed on {', '.join(host for host, one in failures.items() if one.task == task)}: {task}"
+    for command in dict.fromkeys(one.next_command for one in failures.values() if one.next_command):
+        yield f"Next, after what the error above asks for:\n  {command}"
