@@ -29,7 +29,6 @@ action_groups:
     - fencing
     - files
     - fleet
-    - gameday
     - gateway_hold
     - history_info
     - host_survey

@@ -6,7 +6,7 @@ argument_specs:
   exercise:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due, and the next drills
+      ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due
       … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
       … -e resilience_exercise=communication                                         # a real message to each contact
     includes: [known_cluster]
@@ -34,34 +34,5 @@ argument_specs:
         type: int
         default: 900
         context: {setting: true}
-      resilience_gameday_start:
-        description: The first day of the schedule, such as 2027-01-04. By default tomorrow.
-        type: str
-        context: {setting: true}
-      resilience_gameday_weeks:
-        description: Weeks of the schedule, at most 53.
-        type: int
-        default: 13
-        context: {setting: true}
-      resilience_gameday_per_week:
-        description: Scenarios in each week.
-        type: int
-        default: 1
-        context: {setting: true}
-      resilience_gameday_weekday:
-        description: The working day of the drills.
-        type: str
-        default: tuesday
-        context: {setting: true}
-      resilience_gameday_people:
-        description: Who leads, in turn. By default the people of the plan.
-        type: list
-        elements: str
-        context: {setting: true}
-      resilience_gameday_file:
-        description: Markdown file for the schedule.
-        type: path
-        context: {setting: true}
     return:
       resilience_exercise_due: The exercises that are due.
-      resilience_gameday_plan: The schedule of drills.

@@ -267,7 +267,7 @@ def drilled_runbooks() -> list[str]:
         "*After* is from the fault until the runbook was named; *clients felt* is the longest time between two",
         "acknowledged commits; *drill* is all of it, with what a lab needs to be whole again.\n",
     ]
-    left_out = sorted(scenarios.drilled(TOP / "playbooks" / "runbooks", None).left_out)
+    left_out = sorted(scenarios.drilled(TOP / "playbooks" / "runbooks").left_out)
     links = ", ".join(f"[{name}]({name}.md)" for name in left_out)
     why = [f"Not in this series: {links} ([why](../detection.md#signs)).\n"] if left_out else []
     return [*about, page.drilled(found["runbooks"]), *why]

@@ -3,6 +3,3 @@ minor_changes:
   - >-
     training - new module and playbook that injects a fault in the lab which the trainee does not know. The record has the trainee, the
     scenario, the times, and the steps that were done and missed (``make drill MODE=training``).
-  - >-
-    gameday - new module that plans the drills of the next quarter, on the screen and as a Markdown file. Scenarios that
-    never passed a drill or a training come first, then those with the oldest pass.

@@ -77,7 +77,6 @@ options:
     description: Folder that contains one folder for each runbook. By default the runbooks of this collection.
     type: path
 seealso:
-  - module: fraiseql.resilience.gameday
   - module: fraiseql.resilience.runbook
 """
 

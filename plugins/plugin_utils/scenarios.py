@@ -33,18 +33,18 @@ class Scenarios:
     left_out: dict[str, str]
 
 
-def drilled(directory: Path, engine: str | None) -> Scenarios:
-    """The runbooks that can be drilled.
+def drilled(directory: Path) -> Scenarios:
+    """The runbooks that can be drilled with at least one engine.
 
-    :param engine: failover engine of the cluster. None accepts runbooks for every engine.
     :raises InputError: the folder contains no runbook.
     """
-    return _sorted(directory, engine, lambda name: _not_drilled(name, directory))
+    return _sorted(directory, None, lambda name: _not_drilled(name, directory))
 
 
 def trained(directory: Path, engine: str | None) -> Scenarios:
     """The runbooks that can be used for a training.
 
+    :param engine: failover engine of the cluster. None accepts runbooks for every engine.
     :raises InputError: the folder contains no runbook.
     """
     return _sorted(directory, engine, lambda name: _not_trained(directory / name))

@@ -86,7 +86,6 @@ def said(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
     asked = {
         "summarised": {"evidence": {"state": "summarised", "cluster": "lab", "series": "s1"}},
         "status": {"readiness_info": {"name": "lab", "objectives": {"rto_seconds": 10, "rpo_seconds": 10}}},
-        "gameday": {"gameday": {"name": "lab", "engine": "manual", "weeks": 26}},
         "availability": {"availability_report": {"name": "lab", "records": {}}},
     }  # fmt: skip
     tasks: list[dict[str, t.Any]] = [
@@ -107,11 +106,9 @@ def believed(said: dict[str, t.Any], scenario: str) -> dict[str, bool]:
     """Return which readers accept this scenario as passed."""
     rows = [row["verdict"] for row in said["summarised"]["rows"] if row["scenario"] == scenario]
     disasters = {one["scenario"]: one["drills"] for one in said["status"]["status"]["disasters"]}
-    planned = {day["scenario"]: day["verdict"] for day in said["gameday"]["plan"]}
     return {
         "summarised": "passed" in rows,
         "status": disasters.get(scenario, 0) > 0,
-        "gameday": planned.get(scenario, "").startswith("passed"),
         "metrics": any(f'scenario="{scenario}"' in line and 'verdict="passed"} 1' in line
                        for line in said["metrics"].splitlines()),
     }  # fmt: skip

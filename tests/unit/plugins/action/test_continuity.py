@@ -92,9 +92,9 @@ def test_a_lost_repository_host_leaves_promises_without_proof(site: Site) -> Non
 
 
 @pytest.mark.acceptance
-def test_the_review_shows_answers_what_is_due_and_the_next_drills(site: Site) -> None:
+def test_the_review_shows_answers_and_what_is_due(site: Site) -> None:
     given = {"resilience_exercise": "communication", "resilience_exercise_answers": {"anna": "1 min", "ben": "never"}}
     run(site, "exercise", *CLUSTER, "-e", json.dumps(given), works=False)
-    said = run(site, "exercise", *CLUSTER, "-e", "resilience_gameday_start=2027-01-04")
+    said = run(site, "exercise", *CLUSTER)
     assert "Ben Okafor did not answer" in said and "Answer of Carla" in said and "Answer of Anna" not in said
-    assert "anna: Drill data_loss" in said and "2027-01-05" in said
+    assert "anna: Drill data_loss" in said

@@ -44,12 +44,10 @@ def playbooks(tmp_path: Path) -> Path:
 
 
 def test_runbooks_with_a_fault_or_their_own_drill_can_be_drilled(playbooks: Path) -> None:
-    found = scenarios.drilled(playbooks, "manual")
-    assert sorted(found.possible) == ["for_ever", "primary_crash", "whole"]
+    found = scenarios.drilled(playbooks)
+    assert sorted(found.possible) == ["for_ever", "other_engine", "primary_crash", "whole"]
     assert found.left_out["only_text"] == "its folder has no inject.yml, respond.yml, verify.yml"
-    assert found.left_out["other_engine"] == "it does not support the engine manual"
     assert "broken" in found.left_out
-    assert "other_engine" in scenarios.drilled(playbooks, None).possible
 
 
 def test_a_training_needs_a_fault_that_always_ends(playbooks: Path) -> None:
@@ -57,19 +55,18 @@ def test_a_training_needs_a_fault_that_always_ends(playbooks: Path) -> None:
     assert list(found.possible) == ["other_engine"]
     found = scenarios.trained(playbooks, "manual")
     assert list(found.possible) == ["whole"]
+    assert found.left_out["other_engine"] == "it does not support the engine manual"
     assert found.left_out["for_ever"] == "its fault does not end by itself"
     assert found.left_out["primary_crash"] == "its folder has no inject.yml, respond.yml, verify.yml"
 
 
 def test_a_folder_without_runbooks_is_refused(tmp_path: Path) -> None:
     with pytest.raises(InputError, match="the directory contains no runbook"):
-        scenarios.drilled(tmp_path, None)
+        scenarios.drilled(tmp_path)
 
 
 def test_the_collection_has_scenarios_for_trainings() -> None:
     found = scenarios.trained(catalogue.RUNBOOKS, "manual")
     assert "replay_paused" in found.possible
     assert "region_lost" in found.left_out
-    assert {"region_lost", "replay_paused", "data_loss"} <= set(
-        scenarios.drilled(catalogue.RUNBOOKS, "manual").possible
-    )
+    assert {"region_lost", "replay_paused", "data_loss"} <= set(scenarios.drilled(catalogue.RUNBOOKS).possible)
