@@ -7,5 +7,4 @@ minor_changes:
 security_fixes:
   - >-
     gateway - no application password is stored on the gateway. PgBouncer reads SCRAM secrets from PostgreSQL with a role that can do
-    nothing else. After an upgrade, the passwords stay in ``userlist.txt`` until PgBouncer restarts, so that no client is disconnected.
-    After that restart, superusers and replication roles cannot log in through the gateway.
+    nothing else. Superusers and replication roles cannot log in through the gateway.

@@ -3,10 +3,6 @@ minor_changes:
   - The collection works with PostgreSQL 18, pgBackRest 2.60, Patroni 4.1 and Prometheus 3.5.
   - lab - ``lab_newer_versions`` installs these versions. Network faults also work with ``lab_ipv6``.
   - site - adopts a Patroni whose REST API uses TLS (``resilience_patroni_tls``).
-breaking_changes:
-  - verification - content manifests are now stored below ``archive/``. Manifests below ``manifests/`` are no longer read, and can be
-    deleted. Run the playbook ``verify`` once after the upgrade; it stores a new manifest.
-  - restored_table - the new state ``removed`` removes the rows from the repository. The state ``loaded`` no longer empties them.
 bugfixes:
   - restore - with Patroni, the fence waits until the logging collector has ended. Before, the restore could stop with all members down.
   - restore - if the recovery fails, the error also quotes the log of the logging collector.

@@ -1,8 +1,4 @@
 ---
-breaking_changes:
-  - >-
-    postgresql - ``postgresql_hba_entries`` now precede the general lines for applications, so that ``reject`` and other methods take
-    effect. Remove a last entry that rejects everything, because it would also reject the gateways.
 minor_changes:
   - >-
     status, monitoring - the hazard ``commits_unprotected`` and the alert ``CommitsUnprotected`` report that ``ALTER SYSTEM`` switched off

@@ -9,5 +9,3 @@ bugfixes:
   - restore, failover, rejoin - do not wait for a long report on a standby.
   - configure - do not end with an undefined variable if a host is lost during the checks.
   - recovery_window_info - let the checks of ``promotion`` count for the verdict.
-breaking_changes:
-  - detection_info - ``next_playbook`` replaces ``needs_site``.

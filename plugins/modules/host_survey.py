@@ -38,18 +38,8 @@ options:
   places:
     description: Files and directories that roles create on this host, outside of the collection's own directories.
     type: list
-    elements: dict
+    elements: path
     default: []
-    suboptions:
-      path:
-        description: Path of the file or directory.
-        type: path
-        required: true
-      known_by:
-        description:
-          - A file that an earlier version of the collection created together with O(places[].path).
-          - It counts only while C(/etc/fraiseql-resilience/created.json) does not exist.
-        type: path
   ports:
     description: TCP ports for services of the collection.
     type: list
@@ -90,9 +80,6 @@ options:
         type: list
         elements: str
         default: []
-      known_by:
-        description: See O(places[].known_by).
-        type: path
   repository:
     description: Directory of repository 1, if it is on this host.
     type: path
@@ -118,8 +105,7 @@ EXAMPLES = r"""
   fraiseql.resilience.host_survey:
     host: "{{ inventory_hostname }}"
     cluster: orders
-    places:
-      - {path: /etc/haproxy/haproxy.cfg, known_by: /etc/fraiseql-resilience/gateway.json}
+    places: [/etc/haproxy/haproxy.cfg]
     ports:
       - {port: 5000, units: [haproxy.service], variable: gateway_primary_port}
 """
@@ -155,7 +141,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.owners
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 
-PLACE = {"path": {"type": "path", "required": True}, "known_by": {"type": "path"}}
 PORT = {
     "port": {"type": "int", "required": True},
     "units": {"type": "list", "elements": "str", "required": True},
@@ -166,7 +151,6 @@ SERVER = {
     "data_dir": {"type": "path", "required": True},
     "port": {"type": "int", "required": True},
     "slots": {"type": "list", "elements": "str", "default": []},
-    "known_by": {"type": "path"},
 }
 
 
@@ -177,7 +161,7 @@ def main() -> None:
             "state": {"type": "str", "choices": ["surveyed", "claimed"], "default": "surveyed"},
             "host": {"type": "str", "required": True},
             "cluster": {"type": "str", "required": True},
-            "places": {"type": "list", "elements": "dict", "default": [], "options": PLACE},
+            "places": {"type": "list", "elements": "path", "default": []},
             "ports": {"type": "list", "elements": "dict", "default": [], "options": PORT},
             "server": {"type": "dict", "options": SERVER},
             "repository": {"type": "path"},
@@ -217,28 +201,26 @@ def survey(given: dict[str, t.Any], *, check_mode: bool) -> dict[str, t.Any]:
     """:raises Obstacles: the roles may not change this host. Nothing was recorded."""
     host = Host(given["root"])
     wanted = _wanted(given, host)
-    known_by = {place["path"]: place["known_by"] for place in given["places"]}
-    if given["server"]:
-        directories = (given["server"]["config_dir"], given["server"]["data_dir"])
-        known_by.update(dict.fromkeys(directories, given["server"]["known_by"]))
-    seen = host.found(wanted, known_by)
+    seen = host.found(wanted)
     adopted = set(given["adopted"])
     obstacles = findings(wanted, dataclasses.replace(seen, claimed=seen.claimed | adopted))
     if obstacles:
         raise Obstacles(given["host"], obstacles, {} if adopted else adopting(wanted, seen, given["cluster"]))
+    places = set(wanted.places)
+    if given["server"]:
+        places |= {given["server"]["config_dir"], given["server"]["data_dir"]}
     # The adoption records its places when it has kept their originals.
-    known_by = {place: mark for place, mark in known_by.items() if place not in adopted}
-    unclaimed = sorted(known_by.keys() - (seen.claimed if host.has_claims() else set()))
+    unclaimed = sorted(places - adopted - seen.claimed)
     changed = given["state"] == "claimed" and bool(unclaimed)
     if changed and not check_mode:
-        claim(host, given["cluster"], seen.claimed | known_by.keys())
+        claim(host, given["cluster"], seen.claimed.union(unclaimed))
     return {"changed": changed, "unclaimed": unclaimed, "findings": []}
 
 
 def _wanted(given: dict[str, t.Any], host: Host) -> Wanted:
     server = given["server"]
     return Wanted(
-        places=tuple(place["path"] for place in given["places"]),
+        places=tuple(given["places"]),
         ports=tuple(Port(port["port"], tuple(port["units"]), port["variable"]) for port in given["ports"]),
         server=Server(host.real(server["data_dir"]), config_dir=server["config_dir"], port=server["port"])
         if server

@@ -49,10 +49,10 @@ def setting(words: str, name: str, value: str, host: str = PRIMARY) -> Case:
     return Case(words, host, change.format(f"SET {name} = '{value}'"), change.format(f"RESET {name}"))
 
 
-def namesake(host: str, descriptor: str) -> Case:
-    """A stand-in for a second lab: only the file in which the host describes its cluster."""
-    content = json.dumps({"cluster": "lab", "members": [{"name": "pg-a1", "address": "pg-a1.staging"}]})
-    plant = f"echo '{content}' | install -D /dev/stdin /etc/fraiseql-resilience/{descriptor}.json"
+def namesake(host: str, file: str, **known: object) -> Case:
+    """A stand-in for a second lab: only the file that shows that the host serves it."""
+    content = json.dumps({"cluster": "lab", **known})
+    plant = f"echo '{content}' | install -D /dev/stdin /etc/fraiseql-resilience/{file}.json"
     words = f"{host} already serves another cluster with the same name"
     return Case(words, host, plant, "rm -r /etc/fraiseql-resilience")
 
@@ -78,8 +78,10 @@ CASES = {
         "mv /run/pgbackrest.conf /etc/",
         {"pgbackrest_repo1_path": "/srv/other", "pgbackrest_repo1_encrypted": False},
     ),
-    "same_name_on_the_gateway": namesake("observer", "gateway"),
-    "same_name_on_the_repository_host": namesake("repo-a", "repository"),
+    "same_name_on_the_gateway": namesake(
+        "observer", "gateway", members=[{"name": "pg-a1", "address": "pg-a1.staging"}]
+    ),
+    "same_name_on_the_repository_host": namesake("repo-a", "created", places=["/etc/pgbackrest.conf"]),
     "two_primaries": Case("pg-a1 and pg-b1 accept writes", "pg-b1", f"{PSQL} -c 'SELECT pg_promote()'"),
     "standby_ahead_of_its_primary": Case(
         "pg-b1 is ahead of its primary", "pg-b1",

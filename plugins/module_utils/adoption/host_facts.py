@@ -31,8 +31,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
 Facts = dict[str, t.Any]
 #: The role postgresql records here which values of the operator stay.
 ADOPTED = "/etc/fraiseql-resilience/adopted.json"
-#: The collection has set up a host with one of these files, even if an earlier version recorded no claims.
-DESCRIPTORS = ("/etc/fraiseql-resilience/member.json", "/etc/fraiseql-resilience/repository.json")
 #: The survey refuses a member with these, unless the adoption claims them.
 OF_PATRONI = ("/etc/patroni", "/etc/systemd/system/patroni.service")
 
@@ -41,8 +39,7 @@ def standing(host: Host) -> str:
     """``begun``: an adoption is not complete. ``ours``: the collection manages the host. Otherwise ``foreign``."""
     if host.at(originals.UNFINISHED).exists():
         return "begun"
-    ours = originals.PGBACKREST[0] in host.claimed({}) or any(host.at(path).exists() for path in DESCRIPTORS)
-    return "ours" if ours else "foreign"
+    return "ours" if originals.PGBACKREST[0] in host.claimed() else "foreign"
 
 
 def of_member(host: Host, wanted: Wanted, certificates: Certificates, run: Runner) -> Facts:

@@ -53,7 +53,7 @@ class Adoption:
 
         :param wanted: None on a host without a server.
         """
-        claimed, begun = self.host.claimed({}), self.host.at(originals.UNFINISHED).exists()
+        claimed, begun = self.host.claimed(), self.host.at(originals.UNFINISHED).exists()
         if self.check_mode or (begun and claimed.issuperset(places)):
             return not begun
         if not begun:

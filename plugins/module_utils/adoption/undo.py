@@ -144,7 +144,7 @@ class Undo:
             self._server(kept).value(drop)
         for path in (*DESCRIPTORS, f"{OWN}/patroni.authorization"):
             owned_files.remove(self.host.at(path))
-        ownership_facts.claim(self.host, cluster, self.host.claimed({}).difference(kept.places))
+        ownership_facts.claim(self.host, cluster, self.host.claimed().difference(kept.places))
         owned_files.remove_tree(self.host.at(originals.FOLDER))
         return True
 

@@ -86,25 +86,20 @@ def _take_once(
     options: t.Sequence[str],
 ) -> Taken:
     begin = time.monotonic()
-    taking = local = replace(client, env={**client.env, **LOCAL_TIME})
+    local = replace(client, env={**client.env, **LOCAL_TIME})
     while True:
         wait_until_free(client, repo, deadline, sleep)
         labels = {backup.label for backup in seen(client, repo).backups_of(repo)}
         waited = time.monotonic() - begin
         asked = [f"--repo={repo}", f"--type={kind}", *options, *hanging_members.left_out(client)]
         try:
-            done = taking.call(*asked, "backup", timeout=timeout, level=level)
+            done = local.call(*asked, "backup", timeout=timeout, level=level)
             break
         except CommandFailed as error:
-            if NOT_LATER in error.stderr_tail and taking is local:
-                # Earlier versions of this collection named backups by UTC, which may be hours later.
-                taking = client
-                continue
             if not passes(error) or deadline.expired():
                 raise
             # The next name is later only after a while, and each try may begin with a checkpoint.
             sleep(60.0 if NOT_LATER in error.stderr_tail else 1.0)
-            taking = local
     new = [backup for backup in client.info(repo).backups_of(repo) if backup.label not in labels]
     if not new:
         raise UnknownError(

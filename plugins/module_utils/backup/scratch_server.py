@@ -127,7 +127,7 @@ class Server:
         return (self.scratch.folder / "server.log").read_text(encoding="utf-8", errors="replace")
 
     def await_answer(self, *, timeout: float) -> None:
-        """Wait until the recovery has ended. Then create the role that reads databases, if an older cluster lacks it.
+        """Wait until the recovery has ended. Then create the role that reads databases, if the backup lacks it.
 
         :raises RecoveryDied: the server stopped during recovery.
         :raises UnknownError: ``timeout`` seconds passed, or the recovered server refuses the login.

@@ -57,12 +57,8 @@ class Host:
         """The path with all links resolved, so that two names of one directory are equal."""
         return os.path.realpath(self.at(path))[len(self.root) :] if path else ""
 
-    def found(self, wanted: Wanted, known_by: t.Mapping[str, str]) -> Found:
-        """Collect everything that :func:`ownership_rules.findings` judges.
-
-        :param known_by: by place, a file that proves that this collection created the place. It counts on hosts without
-            :data:`CLAIMS`, which earlier versions did not write.
-        """
+    def found(self, wanted: Wanted) -> Found:
+        """Collect everything that :func:`ownership_rules.findings` judges."""
         places = [*wanted.places, *([wanted.server.data_dir] if wanted.server else [])]
         defaults = self._defaults() if places else {}
         occupied = {place: evidence for place in places if (evidence := self._evidence(place, defaults))}
@@ -70,7 +66,7 @@ class Host:
             occupied[wanted.repository] = evidence
         processes = self._processes()
         return Found(
-            claimed=self.claimed(known_by),
+            claimed=self.claimed(),
             occupied=occupied,
             slots=frozenset(path.name for path in self.at(f"{wanted.server.data_dir}/pg_replslot").glob("*"))
             if wanted.server
@@ -90,14 +86,9 @@ class Host:
         units = UNIT.findall(self.text(f"/proc/{pid}/cgroup"))
         return units[-1] if units else ""
 
-    def has_claims(self) -> bool:
-        return self.at(CLAIMS).exists()
-
-    def claimed(self, known_by: t.Mapping[str, str]) -> frozenset[str]:
+    def claimed(self) -> frozenset[str]:
         text = self.text(CLAIMS)
-        if text:
-            return frozenset(json.loads(text)["places"])
-        return frozenset(place for place, mark in known_by.items() if mark and self.at(mark).exists())
+        return frozenset(json.loads(text)["places"] if text else ())
 
     def _defaults(self) -> dict[str, str]:
         """MD5 checksums of the configuration files as their packages installed them, by path."""

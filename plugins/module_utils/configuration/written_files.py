@@ -22,8 +22,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 RECORD = Path(WRITTEN)
 #: The group of the health agent. Others cannot read the record: with a hash, they could test guessed passwords.
 READERS = "postgres"
-#: Programs change these files. PgBouncer's unit removes old passwords from the list of users.
-CHANGING = ("/var/", "/etc/pgbouncer/userlist.txt")
+#: Programs change the files in this directory.
+CHANGING = "/var/"
 #: Owner, group, permissions and SHA-256 of a file.
 Entry = list[str]
 

@@ -148,7 +148,7 @@ def _demand_user(way: _Way) -> None:
 def _hand_over(way: _Way, name: str) -> None:
     """Give the user two things that root created in the user's directory: ``name``, and the directory around it.
 
-    pg_createcluster leaves such directories, and so did earlier versions of this collection. No step follows a link.
+    pg_createcluster leaves such directories. No step follows a link.
     Root keeps a file with a second hard link, because the other name may be anywhere. Root also keeps a file that not
     every user may read, because it may hold a secret.
     """

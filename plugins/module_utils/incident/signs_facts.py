@@ -127,9 +127,7 @@ def of_agent(body: Mapping[str, t.Any]) -> Record:
     """Return the fields of the agent's answer that detection uses."""
     components = body.get("components")
     told = components and {
-        # Older agents do not report measures.
-        name: {"measures": [], **{key: one[key] for key in ("own", "fault", "reason", "measures") if key in one}}
-        for name, one in components.items()
+        name: {key: one[key] for key in ("own", "fault", "reason", "measures")} for name, one in components.items()
     }
     return {"components": told, "reading": body.get("reading")}
 

@@ -149,58 +149,52 @@ __resilience_root: /
 __resilience_server: >-
   {{ {'config_dir': '/etc/postgresql/%s/%s' | format(resilience_postgresql_version, resilience_postgresql_cluster_name),
       'data_dir': resilience_postgresql_data_directory,
-      'port': resilience_postgresql_port | int, 'slots': __resilience_slots,
-      'known_by': '/etc/fraiseql-resilience/member.json'}
+      'port': resilience_postgresql_port | int, 'slots': __resilience_slots}
      if 'postgresql' in __resilience_surveying and resilience_postgresql_version | int > 0 else none }}
 # Files and directories that each role creates outside of the collection's own directories. If a role writes another file, add it
 # here.
-# known_by is a file that versions before 1.0.0 created together with the path.
 __resilience_places:
   tls:
-    - {path: "{{ __resilience_tls }}/ca.crt", known_by: /etc/fraiseql-resilience}
-    - {path: "{{ __resilience_tls }}/host.crt", known_by: /etc/fraiseql-resilience}
-    - {path: "{{ __resilience_tls }}/host.key", known_by: /etc/fraiseql-resilience}
+    - "{{ __resilience_tls }}/ca.crt"
+    - "{{ __resilience_tls }}/host.crt"
+    - "{{ __resilience_tls }}/host.key"
   postgresql:
-    - {path: /etc/patroni, known_by: /etc/fraiseql-resilience/member.json}
-    - {path: /etc/systemd/system/patroni.service, known_by: /etc/fraiseql-resilience/member.json}
-    - {path: /etc/systemd/system/postgresql.service, known_by: /etc/fraiseql-resilience/member.json}
+    - /etc/patroni
+    - /etc/systemd/system/patroni.service
+    - /etc/systemd/system/postgresql.service
   pgbackrest:
-    - {path: /etc/pgbackrest.conf, known_by: "{{ __resilience_pgbackrest_mark }}"}
+    - /etc/pgbackrest.conf
     # If a file in this directory exists, pgBackRest ignores /etc/pgbackrest.conf.
-    - {path: /etc/pgbackrest, known_by: "{{ __resilience_pgbackrest_mark }}"}
-    - {path: /etc/systemd/system/pgbackrest.service, known_by: "{{ __resilience_pgbackrest_mark }}"}
+    - /etc/pgbackrest
+    - /etc/systemd/system/pgbackrest.service
   gateway:
-    - {path: /etc/haproxy/haproxy.cfg, known_by: /etc/fraiseql-resilience/gateway.json}
-    - {path: /etc/pgbouncer/listen.ini, known_by: /etc/fraiseql-resilience/gateway.json}
-    - {path: /etc/pgbouncer/pgbouncer.ini, known_by: /etc/fraiseql-resilience/gateway.json}
-    - {path: /etc/pgbouncer/userlist.txt, known_by: /etc/fraiseql-resilience/gateway.json}
+    - /etc/haproxy/haproxy.cfg
+    - /etc/pgbouncer/listen.ini
+    - /etc/pgbouncer/pgbouncer.ini
+    - /etc/pgbouncer/userlist.txt
   application: >-
     {%- set found = [] -%}
     {%- if application_command | default('') -%}
-    {%- set _ = found.extend([{'path': '/etc/systemd/system/' ~ application_service ~ '.service'},
-                              {'path': '/var/lib/' ~ application_service}]) -%}
+    {%- set _ = found.extend(['/etc/systemd/system/' ~ application_service ~ '.service', '/var/lib/' ~ application_service]) -%}
     {%- endif -%}
     {%- for file in application_files | default([]) + application_secret_files | default([]) if not file.directory | default(false) -%}
-    {%- set _ = found.append({'path': file.dest}) -%}
+    {%- set _ = found.append(file.dest) -%}
     {%- endfor -%}
     {{ found }}
   etcd:
-    - {path: /etc/default/etcd, known_by: "{{ __resilience_tls }}/host.key"}
-    - {path: "/var/lib/etcd/{{ resilience_cluster }}", known_by: "{{ __resilience_tls }}/host.key"}
+    - /etc/default/etcd
+    - "/var/lib/etcd/{{ resilience_cluster }}"
   verification:
-    - path: "{{ verification_directory | default('/var/lib/fraiseql-resilience/scratch') }}"
-      known_by: /etc/fraiseql-resilience/verification.json
+    - "{{ verification_directory | default('/var/lib/fraiseql-resilience/scratch') }}"
   monitoring:
-    - {path: /etc/default/prometheus, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/default/prometheus-alertmanager, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/default/prometheus-blackbox-exporter, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/default/prometheus-node-exporter, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/default/prometheus-postgres-exporter, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/prometheus/alertmanager.yml, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/prometheus/blackbox.yml, known_by: /etc/prometheus/resilience-web.yml}
-    - {path: /etc/prometheus/prometheus.yml, known_by: /etc/prometheus/resilience-web.yml}
-__resilience_pgbackrest_mark: >-
-  /etc/fraiseql-resilience/{{ 'repository' if inventory_hostname in groups[resilience_repositories_group] | default([]) else 'member' }}.json
+    - /etc/default/prometheus
+    - /etc/default/prometheus-alertmanager
+    - /etc/default/prometheus-blackbox-exporter
+    - /etc/default/prometheus-node-exporter
+    - /etc/default/prometheus-postgres-exporter
+    - /etc/prometheus/alertmanager.yml
+    - /etc/prometheus/blackbox.yml
+    - /etc/prometheus/prometheus.yml
 # TCP ports of each role's services.
 __resilience_ports:
   postgresql:

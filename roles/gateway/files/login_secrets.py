@@ -2,23 +2,19 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints what role gateway adds to PgBouncer's list of users (userlist.txt).
+"""Prints a line with the SCRAM secret of each application role, for PgBouncer's list of users (userlist.txt).
 
-The line "remembered" means that the present list has passwords that the running PgBouncer still needs. With --all, a
-line with the SCRAM secret of each application role follows. PgBouncer before 1.19 needs these lines, because it cannot
-look secrets up in a database of our choice.
+PgBouncer before 1.19 needs these lines, because it cannot look secrets up in a database of our choice.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
-import re
 import sys
 import typing as t
 from pathlib import Path
 
-LOOKUP = re.compile('"resilience_lookup(_[ab])?" ')
 ALL_SECRETS = 'SELECT secret.* FROM pg_roles, resilience_lookup.secret_of(rolname) AS secret ORDER BY name COLLATE "C"'
 
 
@@ -52,31 +48,23 @@ def asked(gateway: t.Mapping[str, t.Any]) -> list[str]:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--all", action="store_true", help="print every application role's secret")
     parser.add_argument("--log-in", action="store_true", help="only test the login of the role that looks up secrets")
     parser.add_argument("--gateway", type=Path, default=Path("/etc/fraiseql-resilience/gateway.json"))
     parser.add_argument("--list", type=Path, default=Path("/etc/pgbouncer/userlist.txt"))
     given = parser.parse_args()
-    if given.log_in:
-        import psycopg2
+    import psycopg2
 
-        try:
-            asked(json.loads(given.gateway.read_text(encoding="utf-8")))
-        except psycopg2.Error as error:
+    try:
+        lines = asked(json.loads(given.gateway.read_text(encoding="utf-8")))
+    except psycopg2.Error as error:
+        if given.log_in or not isinstance(error, psycopg2.OperationalError):
             print(error, file=sys.stderr)
             return 1
-        return 0
-    there = given.list.read_text(encoding="utf-8").splitlines() if given.list.exists() else []
-    if any(line.strip() and not is_secret(line) and not LOOKUP.match(line) for line in there):
-        print("remembered")
-    if given.all:
-        import psycopg2
-
-        try:
-            print(*asked(json.loads(given.gateway.read_text(encoding="utf-8"))), sep="\n")
-        except psycopg2.OperationalError:
-            # No primary answers, so the present secrets stay in the list.
-            print(*filter(is_secret, there), sep="\n")
+        # No primary answers, so the present secrets stay in the list.
+        there = given.list.read_text(encoding="utf-8").splitlines() if given.list.exists() else []
+        lines = list(filter(is_secret, there))
+    if not given.log_in:
+        print(*lines, sep="\n")
     return 0
 
 

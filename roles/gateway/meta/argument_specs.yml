@@ -41,8 +41,7 @@ argument_specs:
             required: true
           password:
             description:
-              - The role's password in PostgreSQL. Needed only with O(gateway_users[].password_generation), and after an upgrade until
-                PgBouncer restarts for the first time.
+              - The role's password in PostgreSQL. Needed only with O(gateway_users[].password_generation).
             type: str
             no_log: true
           password_generation:

@@ -23,8 +23,9 @@
 
 - name: configure | Read the password hashes for PgBouncer's list of users
   fraiseql.resilience.shell_info:
-    cmd: /usr/local/lib/fraiseql-resilience/login_secrets.py {{ '' if __gateway_asks else '--all' }}
+    cmd: /usr/local/lib/fraiseql-resilience/login_secrets.py
   register: __gateway_secrets
+  when: not __gateway_asks | bool
   # In check mode, a new host does not have this program yet.
   failed_when: __gateway_secrets.rc | default(1) != 0 and not ansible_check_mode
   no_log: "{{ resilience_secure_logging | bool }}"
@@ -97,10 +98,3 @@
         mode: "0640"
         validate: /usr/local/lib/fraiseql-resilience/try_pgbouncer.py %s
   notify: Reload PgBouncer
-
-# This must be last: after a restart with the earlier pgbouncer.ini and without passwords, no application could log in.
-- name: configure | Let PgBouncer forget old application passwords when it restarts
-  fraiseql.resilience.files:
-    files:
-      - {dest: /etc/systemd/system/pgbouncer.service.d/logins.conf, template: pgbouncer-logins.conf.j2}
-  notify: Reload systemd for the gateway

@@ -32,8 +32,10 @@
 
 - name: preflight | Check that gateway_users names no PostgreSQL role twice
   fraiseql.resilience.require:
-    that: __gateway_users | map(attribute='name') | unique | length == __gateway_users | length
+    that: __gateway_names | unique | length == __gateway_names | length
     message: >-
       gateway_users names a PostgreSQL role twice, or names the probe's role '{{ resilience_probe_user }}', which is added automatically.
-      Given: {{ __gateway_users | map(attribute='name') | join(', ') }}
+      Given: {{ __gateway_names | join(', ') }}
     kind: input
+  vars:
+    __gateway_names: "{{ [resilience_probe_user] + gateway_users | map(attribute='name') | list }}"

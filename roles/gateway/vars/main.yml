@@ -30,10 +30,6 @@ __gateway_asks: "{{ ansible_facts['distribution_major_version'] | default('') !=
 __gateway_tracked: >-
   {{ ['IntervalStyle', 'default_transaction_read_only'] + (['search_path'] if resilience_postgresql_version | int >= 18 else [])
      if __gateway_asks else [] }}
-# Users whose passwords the running PgBouncer may still need, if an earlier version of this role has started it.
-__gateway_users: >-
-  {{ [{'name': resilience_probe_user, 'password': resilience_probe_password, 'password_generation': resilience_password_generation}]
-     + gateway_users }}
 # Describes the gateway for programs on this host (/etc/fraiseql-resilience/gateway.json). One expression, because ansible-core before
 # 2.19 turns numbers in separate templates into text.
 __gateway_descriptor: >-

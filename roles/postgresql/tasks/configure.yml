@@ -83,7 +83,7 @@
       tags: [postgresql_configure]
   when: __postgresql_begins | bool and groups[resilience_repositories_group] | default([]) | intersect(groups[resilience_cluster]) | length > 0
 
-# Before version 1.1.0, the first directory belonged to root. The second one does if it is a mount point.
+# The first directory belongs to root if root created it for another cluster. The second one does if it is a mount point.
 - name: configure | Make the Linux user postgres own PostgreSQL's directories
   fraiseql.resilience.files:
     files: >-

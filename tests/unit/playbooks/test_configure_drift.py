@@ -65,6 +65,3 @@ def test_changes_by_hand_are_named(tmp_path: Path, port: int, monkeypatch: pytes
     # This machine is not a member, so the module cannot ask PostgreSQL.
     assert "Settings on pg-a2 that are not in the inventory: unknown" in ended.stdout
     assert "Settings on pg-a1" not in ended.stdout
-    # An agent of an earlier version does not look for changed files.
-    monkeypatch.setattr(Agent, "components", {"memory": GOOD})
-    assert "Changed by hand on pg-a1: unknown" in played(tmp_path, "play.yml", "--check").stdout

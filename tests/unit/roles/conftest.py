@@ -25,7 +25,6 @@ LOOKED = {
     "__postgresql_there": {"stdout_lines": ["config"]},
     "__replication_there": {"stdout_lines": ["config"]},
     "__pgbackrest_answer": {"stdout": "pgBackRest 2.55.1"},
-    "__gateway_secrets": {"stdout_lines": ["remembered"]},
 }
 #: Writes a file on the control node. The module copy would start Python twice for each host.
 KEEP = """

@@ -85,7 +85,7 @@ NAMED = {
 #: Variables with different names in the survey and in the roles.
 SAME = {
     "{{ tls_directory }}/{{ item.name }}": "{{ __resilience_tls }}/host.key",
-    "{{ verification_directory }}": VARIABLES["__resilience_places"]["verification"][0]["path"],
+    "{{ verification_directory }}": VARIABLES["__resilience_places"]["verification"][0],
 }
 
 
@@ -129,9 +129,9 @@ def written_by(role: Path) -> set[str]:
 def test_every_file_that_a_role_writes_is_in_the_survey(role: Path) -> None:
     surveyed = VARIABLES["__resilience_places"].get(role.name, [])
     # The places of an application are a template, because the site chooses them.
-    places = [] if isinstance(surveyed, str) else [place["path"] for place in surveyed]
+    places = [] if isinstance(surveyed, str) else list(surveyed)
     if role.name == "patroni":
-        places += [place["path"] for place in VARIABLES["__resilience_places"]["postgresql"]]
+        places += VARIABLES["__resilience_places"]["postgresql"]
     unknown = {
         path
         for path in written_by(role)

@@ -135,19 +135,13 @@ def pgpass_fields(line: str) -> list[str]:
 
 
 def test_a_password_with_special_characters_is_not_changed(site: t.Any) -> None:
-    names = ("replication", "monitor", "probe")
+    names = ("replication", "monitor", "probe", "lookup")
     site.everywhere |= {f"resilience_{name}_password": f"{name}{NASTY}" for name in names}
     site.everywhere["pgbackrest_receiver_enabled"] = True
-    site.everywhere["gateway_users"] = [{"name": 'o"app', "password": NASTY}]
     written = site.rendered_by(["gateway", "observer", "pgbackrest", "replication", "patroni"])
     gateway, observer = written["gateway"][GATE], written["observer"][GATE]
-    userlist = re.findall(r'^"((?:[^"]|"")*)" "((?:[^"]|"")*)"$', gateway["/etc/pgbouncer/userlist.txt"], re.MULTILINE)[
-        1:
-    ]
-    assert [tuple(word.replace('""', '"') for word in line) for line in userlist] == [
-        ("resilience_probe", f"probe{NASTY}"),
-        ('o"app', NASTY),
-    ]
+    quoted = NASTY.replace('"', '""')
+    assert gateway["/etc/pgbouncer/userlist.txt"].splitlines() == [f'"resilience_lookup" "lookup{quoted}"']
     files = [
         gateway["/etc/fraiseql-resilience/gateway.pgpass"],
         observer["/etc/fraiseql-resilience/pgpass"],
@@ -155,9 +149,8 @@ def test_a_password_with_special_characters_is_not_changed(site: t.Any) -> None:
         written["replication"][A]["/etc/fraiseql-resilience/replication.pgpass"],
     ]
     told = {field[3]: field[4] for text in files for field in map(pgpass_fields, text.splitlines())}
-    # Derived from other secrets, so that a site needs no additional one.
-    assert told.pop("resilience_lookup")
     assert told == {
+        "resilience_lookup": f"lookup{NASTY}",
         "resilience_monitor": f"monitor{NASTY}",
         "resilience_probe": f"probe{NASTY}",
         "resilience_replicator": f"replication{NASTY}",

@@ -15,7 +15,6 @@ from pathlib import Path
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import ownership_facts as collect
 from ansible_collections.fraiseql.resilience.plugins.modules import host_survey
 
 BROUGHT = "# as the package has it\n"
@@ -78,9 +77,9 @@ def debian(tmp_path: Path) -> Debian:
     return Debian(tmp_path)
 
 
-SERVER = {"config_dir": CONFIG, "data_dir": DATA, "port": 5432, "slots": ["pg_a2"], "known_by": "/etc/ours/member.json"}
-HAPROXY = {"path": "/etc/haproxy/haproxy.cfg", "known_by": "/etc/ours/gateway.json"}
-PATRONI = {"path": "/etc/patroni", "known_by": "/etc/ours/member.json"}
+SERVER = {"config_dir": CONFIG, "data_dir": DATA, "port": 5432, "slots": ["pg_a2"]}
+HAPROXY = "/etc/haproxy/haproxy.cfg"
+PATRONI = "/etc/patroni"
 
 
 def test_unchanged_files_of_packages_do_not_belong_to_the_operator(debian: Debian) -> None:
@@ -92,8 +91,6 @@ def test_unchanged_files_of_packages_do_not_belong_to_the_operator(debian: Debia
 def test_a_changed_configuration_file_belongs_to_the_operator(debian: Debian) -> None:
     debian.write("/etc/haproxy/haproxy.cfg", BROUGHT + "listen mine\n")
     assert "/etc/haproxy/haproxy.cfg (changed since its package was installed)" in debian.refusal(places=[HAPROXY])
-    debian.write("/etc/ours/gateway.json", "{}")
-    assert debian.survey(places=[HAPROXY])["findings"] == []
 
 
 def test_files_that_an_interrupted_run_recorded_belong_to_the_collection(debian: Debian) -> None:
@@ -104,13 +101,6 @@ def test_files_that_an_interrupted_run_recorded_belong_to_the_collection(debian:
     # A later role finds a file that no run has recorded.
     debian.write("/etc/patroni/17-main.yml", "scope: theirs")
     assert "/etc/patroni (a directory with 17-main.yml)" in debian.refusal(places=[HAPROXY, PATRONI], server=SERVER)
-
-
-def test_files_of_an_earlier_version_are_recorded_by_the_next_run(debian: Debian) -> None:
-    debian.write("/etc/ours/member.json", "{}")
-    debian.cluster(CONFIG, DATA)
-    assert debian.survey(state="claimed", server=SERVER)["changed"]
-    assert (debian.root / collect.CLAIMS.lstrip("/")).exists()
 
 
 @pytest.mark.parametrize("directory", [DATA, "/srv/pg/main"])
@@ -142,7 +132,7 @@ def test_a_server_that_was_started_by_hand_is_found(debian: Debian, words: tuple
 
 
 def test_a_link_to_the_data_directory_is_the_same_directory(debian: Debian) -> None:
-    debian.write("/etc/ours/member.json", "{}")
+    debian.survey(state="claimed", server=SERVER)
     debian.cluster(CONFIG, DATA)
     (debian.root / "srv").mkdir()
     (debian.root / DATA.lstrip("/")).rename(debian.root / "srv/main")
@@ -203,7 +193,7 @@ def test_the_refusal_names_the_variables_that_adopt(
     host = Debian(tmp_path)
     host.cluster("/etc/postgresql/16/shop", data, port=5433)
     host.runs(77, data, 5433, "-D", data)
-    server = {"config_dir": CONFIG, "data_dir": DATA, "port": 5432, "slots": [], "known_by": None}
+    server = {"config_dir": CONFIG, "data_dir": DATA, "port": 5432, "slots": []}
     with pytest.raises(host_survey.Obstacles) as refused:
         host.survey(server=server)
     named = {

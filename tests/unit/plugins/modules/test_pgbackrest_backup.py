@@ -133,14 +133,11 @@ def test_the_first_checkpoint_of_a_new_primary_is_waited_for() -> None:
 
 
 def test_a_backup_is_named_by_the_local_time_like_those_that_a_person_takes() -> None:
-    """pgBackRest refuses a name that is not later than the last one. This passes within minutes after summer time.
-
-    West of UTC, an earlier version of the collection left a name that is hours later, because it used UTC.
-    """
+    """pgBackRest refuses a name that is not later than the last one. This passes within minutes after summer time."""
     host = Host(made("OLD"))
     host.locked_tries, host.complaint = 2, (37, "new backup label 'A' is not later than latest backup label 'B'")
     assert host.act()["changed"] is True
-    assert host.zones == [":/etc/localtime", "UTC", ":/etc/localtime"]
+    assert host.zones == [":/etc/localtime"] * 3
 
 
 def test_the_wait_has_a_limit_and_reports_the_progress() -> None:

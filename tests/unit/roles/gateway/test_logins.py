@@ -22,7 +22,6 @@ import pytest
 import tls_server
 import yaml
 
-from ansible_collections.fraiseql.resilience.plugins.filter.login_role import login_role
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.modules.postgresql_accounts import act
 
@@ -43,7 +42,6 @@ def template(name: str, **values: t.Any) -> str:
     """Return a file of the role with its default values."""
     environment = jinja2.Environment(trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
     environment.tests["match"] = lambda text, pattern: re.match(pattern, text)
-    environment.filters["fraiseql.resilience.login_role"] = login_role
     environment.filters["unique"] = lambda items: list(dict.fromkeys(items))
     defaults = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
     given = {
@@ -91,18 +89,16 @@ class Gateway:
 
     def list_users(self) -> str:
         """Write the new list of users with the role's program, as it is updated on a gateway."""
-        said = self.read_secrets(*([] if self.asks else ["--all"]))
-        assert said.returncode == 0, said.stderr
-        lines = {"stdout_lines": said.stdout.splitlines()}
-        words = {"__gateway_secrets": lines, "__gateway_users": USERS, "__resilience_lookup_password": LOOKUP}
+        lines = []
+        if not self.asks:
+            said = self.read_secrets()
+            assert said.returncode == 0, said.stderr
+            lines = said.stdout.splitlines()
+        words = {"__gateway_secrets": {"stdout_lines": lines}, "__resilience_lookup_password": LOOKUP}
         self.write("userlist.txt", template("userlist.txt.j2", **words))
         return (self.folder / "userlist.txt").read_text(encoding="utf-8")
 
-    def start(self, *, prepared: bool = True) -> None:
-        """Start like the unit. Earlier versions of the unit had no ExecStartPre."""
-        [prepare] = re.findall(r"^ExecStartPre=-[+](.*)$", template("pgbouncer-logins.conf.j2"), re.MULTILINE)
-        if prepared:
-            subprocess.run(["sh", "-c", prepare.replace("/etc/pgbouncer/", f"{self.folder}/")], check=True)
+    def start(self) -> None:
         with (self.folder / "pooler.log").open("a") as log:
             argv = [*tls_server.AS_POSTGRES, str(POOLER), f"{self.folder}/pgbouncer.ini"]
             self.program = subprocess.Popen(argv, stdout=log, stderr=log, cwd="/")
@@ -230,24 +226,11 @@ def test_a_wrong_password_for_the_lookup_is_noticed(gateway: Gateway) -> None:
     assert "password authentication failed" in refused.stderr
 
 
-def test_an_upgrade_disconnects_no_client(gateway: Gateway) -> None:
-    gateway.configure(asks=False)
-    gateway.write("userlist.txt", '"resilience_probe" "probing"\n"Odd ""App"" o\'x" "in""k"\n')
-    gateway.start(prepared=False)
-    client = Session(gateway.client(APP, 'in"k'))
-    assert client.ask() == "still here"
-    gateway.configure(asks=gateway.asks)
-    assert 'in""k' in gateway.list_users()
-    gateway.console("RELOAD")
-    gateway.console("RECONNECT")
-    assert client.ask() == "still here"
-    assert gateway.login(APP, 'in"k') == f"{APP} in {SHOP}"
-    client.psql.kill()
-    gateway.stop()
-    gateway.start()
-    assert 'in""k' not in (gateway.folder / "userlist.txt").read_text()
-    assert gateway.login(APP, 'in"k') == f"{APP} in {SHOP}"
-    assert 'in""k' not in gateway.list_users()
+def test_the_secrets_stay_in_the_list_if_no_primary_answers(gateway: Gateway) -> None:
+    secrets = gateway.read_secrets().stdout
+    assert '"resilience_probe" "SCRAM-SHA-256$' in secrets
+    gateway.write("userlist.txt", f'"resilience_lookup" "old"\n{secrets}')
+    assert gateway.read_secrets(password="wrong").stdout == secrets
 
 
 def test_only_the_lookup_role_can_read_secrets(server: tls_server.Server) -> None:

@@ -81,7 +81,6 @@ def test_a_correct_file_that_is_not_recorded_is_only_recorded(tmp_path: Path, re
         ("/etc/prometheus/alertmanager.yml", "prometheus", 0o640, False),
         ("/etc/fraiseql-resilience/gateway.pgpass", "root", 0o600, False),
         ("/var/lib/prometheus/node-exporter/resilience.prom", "prometheus", 0o644, False),
-        ("/etc/pgbouncer/userlist.txt", "postgres", 0o640, False),
     ],
 )
 def test_only_files_that_the_agent_can_read_are_recorded(path: str, group: str, mode: int, recorded: bool) -> None:
