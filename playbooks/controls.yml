@@ -35,19 +35,20 @@
     stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
     receiver: "{{ hostvars[repository].pgbackrest_receiver_name | default(repository ~ '-receiver') }}"
+    # found: fields of the check that must find the fault. names: a pattern for what its reason must name.
     controls:
-      wal_gap: {host: "{{ repository }}", look: window, found: "repository 1: WAL has no gap", names: "[0-9A-F]{24}"}
-      wal_byte: {host: "{{ repository }}", look: files, found: "repository 1: files of WAL .*"}
-      backup_byte: {host: "{{ repository }}", look: files, found: "repository 1: files of backup .*"}
-      backup_without_wal: {host: "{{ repository }}", look: window, found: "repository 1: WAL has no gap", names: "[0-9A-F]{24}"}
-      foreign_history: {host: "{{ repository }}", look: window, found: "repository 1: no timeline is foreign", names: 00000063.history}
-      wrong_key: {host: "{{ repository }}", look: window, found: "repository 2.*"}
-      stale_repository: {host: "{{ cluster.primary }}", look: cluster, found: archiver_failing, names: "{{ cluster.primary }}"}
-      receiver_paused: {host: "{{ repository }}", look: cluster, found: receiver_away, names: "{{ receiver }}"}
-      target_past_the_end: {host: "", look: target, found: target}
-      cancelled_wait: {host: "", look: cancelled_wait, found: acknowledged_safely}
-      probe_stopped: {host: "", look: probe_stopped, found: ledger_whole}
-      evidence_edited: {host: "", look: evidence, found: ".*", names: report.json}
+      wal_gap: {host: "{{ repository }}", look: window, found: {repo: 1, code: wal_gap}, names: "[0-9A-F]{24}"}
+      wal_byte: {host: "{{ repository }}", look: files, found: {repo: 1, code: wal_damaged}}
+      backup_byte: {host: "{{ repository }}", look: files, found: {repo: 1, code: backup_damaged}}
+      backup_without_wal: {host: "{{ repository }}", look: window, found: {repo: 1, code: wal_gap}, names: "[0-9A-F]{24}"}
+      foreign_history: {host: "{{ repository }}", look: window, found: {repo: 1, code: timeline_foreign}, names: 00000063.history}
+      wrong_key: {host: "{{ repository }}", look: window, found: {repo: 2}}
+      stale_repository: {host: "{{ cluster.primary }}", look: cluster, found: {name: archiver_failing}, names: "{{ cluster.primary }}"}
+      receiver_paused: {host: "{{ repository }}", look: cluster, found: {name: receiver_away}, names: "{{ receiver }}"}
+      target_past_the_end: {host: "", look: target, found: {name: target}}
+      cancelled_wait: {host: "", look: cancelled_wait, found: {name: acknowledged_safely}}
+      probe_stopped: {host: "", look: probe_stopped, found: {name: ledger_whole}}
+      evidence_edited: {host: "", look: evidence, found: {}, names: report.json}
   tasks:
     - name: Check that resilience_controls names only known faults
       fraiseql.resilience.require:

@@ -15,6 +15,7 @@
       name: nothing_is_damaged
       verdict: "{{ 'unknown' if audit.damaged is none else 'passed' if audit.damaged == 0 else 'failed' }}"
       reason: "{{ audit.checks | selectattr('name', '==', 'history') | map(attribute='reason') | first }}"
+    unchecked: {name: repository_was_checked, verdict: unknown, reason: pgBackRest reported nothing about repository 2}
   tasks:
     - name: Find the damaged objects of repository 2
       ansible.builtin.include_tasks: tasks/repository_audited.yml
@@ -79,7 +80,7 @@
 
     - name: Store the results of the checks of repository 2 in a variable
       ansible.builtin.set_fact:
-        repository_checks: "{{ [damaged] + (window.checks | selectattr('name', 'match', 'repository 2:')) }}"
+        repository_checks: "{{ [damaged] + window.checks | selectattr('repo', '==', 2) | list | default([unchecked], true) }}"
       when: not ansible_check_mode
 
     - name: Add the recovery of repository 2 to the evidence

@@ -364,8 +364,9 @@
   vars:
     # Repositories of earlier keys have numbers above 10. Old damage in them does not concern the new key.
     checks: >-
-      {{ rotated.checks + escrow.checks + window.checks | selectattr('name', 'match', 'repository [0-9]:') | list
+      {{ rotated.checks + escrow.checks + window.checks | selectattr('repo', '<', 10) | list | default([unchecked], true)
          + ([{'name': 'pg_receivewal streams', 'verdict': 'failed', 'reason': stopped | join('; ')}] if stopped else []) }}
+    unchecked: {name: repositories_were_checked, verdict: unknown, reason: pgBackRest reported no repository of the new encryption key}
     stopped: "{{ afterwards.hazards | selectattr('code', 'in', ['receiver_away', 'no_primary']) | map(attribute='detail') }}"
   tasks:
     - name: Load the variables of role pgbackrest

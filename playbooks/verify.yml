@@ -144,8 +144,8 @@
               {%- set found = [] -%}
               {%- for one in verified.results -%}
               {%-   for check in one.checks -%}
-              {%-     set repo = 'repository %s: ' | format(one.repo) -%}
-              {%-     set _ = found.append(check | combine({'name': check.name if check.name.startswith(repo) else repo ~ check.name})) -%}
+              {%-     set name = 'repository %s: %s' | format(one.repo, check.name) -%}
+              {%-     set _ = found.append(check if 'repo' in check else check | combine({'name': name, 'repo': one.repo})) -%}
               {%-   endfor -%}
               {%- endfor -%}
               {{ found }}

@@ -27,6 +27,8 @@ bugfixes:
     ``ansible_port`` can belong to another address, behind NAT.
   - >-
     drill - with ``resilience_drill_way=hand``, pass variable files, passwords and vault secrets of the drill on to the runbook's steps.
+  - runbook archiving_fails - a foreign ``archive_command`` leads to the step that restores pgBackRest's command, not to the repositories.
+  - verify - the verdict is ``unknown``, not ``failed``, if the object store refuses the access key during the restore.
 minor_changes:
   - pgbackrest_info - report for each repository whether it can be read (``checks``, ``verdict``).
   - runbook - within another operation, continue that operation's evidence.

@@ -32,9 +32,9 @@
           vars:
             lab_repo: 1
             lab_backup: "{{ broken | first | default('') }}"
-            broken: >-
-              {{ found.checks | selectattr('verdict', '==', 'failed') | map(attribute='name') | select('search', 'F$')
-              | map('regex_replace', '^.* ', '') }}
+            broken: &broken >-
+              {{ found.checks | selectattr('verdict', '==', 'failed') | selectattr('code', '==', 'backup_damaged')
+              | selectattr('repo', '==', 1) | map(attribute='backup') | select('match', '[0-9]{8}-[0-9]{6}F$') }}
 
         - name: Store the result of restoring the corrupt backup in a variable
           ansible.builtin.set_fact:
@@ -84,10 +84,10 @@
         outage_expected: false
         failures_allowed: false
         required_phases: [t11]
-        named: "{{ found.checks | selectattr('verdict', '==', 'failed') | map(attribute='name') }}"
+        broken: *broken
         more_checks:
           - name: corruption_was_found_by_name
-            verdict: "{{ 'passed' if named | select('match', 'repository 1: files of backup \\d{8}-\\d{6}F$') | length > 0 else 'failed' }}"
+            verdict: "{{ 'passed' if broken | length > 0 else 'failed' }}"
             reason: "{{ found.checks | rejectattr('verdict', '==', 'passed') | map(attribute='name') | join(', ') or 'nothing was found' }}"
           - name: corrupt_backup_was_not_restored
             verdict: "{{ 'passed' if from_corrupt.rc != 0 and from_corrupt.stderr | lower is search('checksum|corrupt|decrypt|zst error') else 'failed' }}"

@@ -22,7 +22,7 @@
     PGUSER: "{{ knows.probe_user }}"
     PGPASSFILE: "{{ knows.pgpass }}"
     # Standbys and other programs of the cluster verify the certificate, too.
-    PGSSLMODE: "{{ knows.gateway.sslmode if place.name is match('(the )?gateway') else 'verify-full' }}"
+    PGSSLMODE: "{{ 'verify-full' if place.name in members else knows.gateway.sslmode }}"
     PGSSLROOTCERT: "{{ knows.ca }}"
     PGCONNECT_TIMEOUT: "5"
   loop: >-

@@ -47,6 +47,9 @@
                   ~ ' (' ~ found | map(attribute='reason') | join('; ') ~ ')' if found | length > 0
              else 'not found; what was said is: ' ~ (looked | map(attribute='reason') | join('; ') | default('nothing', true)))}] }}
   vars:
-    named: "^{{ controls[control].found }}$"
-    before: "{{ control_before | selectattr('name', 'match', named) | selectattr('reason', 'search', controls[control].names | default('')) }}"
-    found: "{{ looked | selectattr('name', 'match', named) | selectattr('reason', 'search', controls[control].names | default('')) }}"
+    # A check has the wanted fields if adding them does not change it.
+    matching: >-
+      {{ (control_before + looked) | map('combine', controls[control].found) | selectattr('reason', 'search', controls[control].names | default(''))
+         | list }}
+    before: "{{ control_before | select('in', matching) | list }}"
+    found: "{{ looked | select('in', matching) | list }}"

@@ -20,7 +20,7 @@
     healthy_within: "{{ 0 if expected else 30 }}"
   register: control_seen
   # pgBackRest retries for 30 seconds before it reports the failure.
-  until: not expected or controls[control].found in control_seen.hazards | map(attribute='code')
+  until: not expected or controls[control].found.name in control_seen.hazards | map(attribute='code')
   retries: 90
   delay: 1
   failed_when: false

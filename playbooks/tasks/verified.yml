@@ -10,5 +10,6 @@
     that: wrong | length == 0
     message: >-
       The cluster did not pass all checks of the runbook: {{ wrong | map(attribute='reason') | join('; ') }}
+    codes: "{{ wrong | selectattr('code', 'defined') | map(attribute='code') }}"
   vars:
     wrong: "{{ scenario_checks | rejectattr('verdict', '==', 'passed') }}"

@@ -24,6 +24,7 @@ ARGUMENTS: t.Final[dict[str, t.Any]] = {
     "that": {"type": "raw", "required": True},
     "message": {"type": "str", "required": True},
     "kind": {"type": "str", "default": "state", "choices": ["state", "input"]},
+    "codes": {"type": "list", "elements": "str", "default": []},
     "given": {"type": "raw"},
     "possible": {"type": "raw"},
     "next_step": {"type": "str"},
@@ -63,6 +64,7 @@ class ActionModule(Normal):
         if not asserted.get("failed"):
             return {"changed": False}
         error = ERRORS[given["kind"]](
-            given["message"], **{name: given[name] for name in ARGUMENTS if name not in ("that", "message", "kind")}
+            given["message"],
+            **{name: given[name] for name in ARGUMENTS if name not in ("that", "message", "kind", "codes")},
         )
-        return {**advice.failure(error, variables), "assertion": asserted.get("assertion")}
+        return {**advice.failure(error, variables), "assertion": asserted.get("assertion"), "codes": given["codes"]}

@@ -87,7 +87,9 @@ options:
     default: {}
     suboptions:
       checks:
-        description: The checks, each with C(name), C(verdict) (C(passed), C(failed), C(unknown)) and C(reason).
+        description: >-
+          The checks, each with C(name), C(verdict) (C(passed), C(failed), C(unknown)) and C(reason). C(code), C(repo)
+          and C(backup) are optional.
         type: list
         elements: dict
       verdict:

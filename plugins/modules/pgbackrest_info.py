@@ -93,7 +93,9 @@ percent_complete:
   returned: while a backup runs
   type: float
 checks:
-  description: Whether each repository can be read, with a verdict and a reason.
+  description: >-
+    Whether each repository can be read, with a verdict and a reason. The code is V(unreachable) if the repository's
+    host does not answer, else V(unreadable).
   returned: success
   type: list
   elements: dict
@@ -101,6 +103,8 @@ checks:
     - name: repository_2_can_be_read
       verdict: failed
       reason: "repository 2 of stanza orders cannot be read: a host cannot be reached"
+      code: unreachable
+      repo: 2
 verdict:
   description: V(passed) if all repositories can be read, else V(failed).
   returned: success
@@ -156,10 +160,13 @@ def act(params: dict[str, t.Any], run: command.Runner) -> dict[str, t.Any]:
 
 
 def readable(stanza: pgbackrest.Stanza, repository: pgbackrest.Repository) -> Check:
-    name = f"repository_{repository.number}_can_be_read"
+    repo = repository.number
+    name = f"repository_{repo}_can_be_read"
     if repository.readable:
-        return Check(name, Verdict.PASSED, f"repository {repository.number} of stanza {stanza.name} can be read")
-    return Check(name, Verdict.FAILED, pgbackrest.why_unreadable(stanza, repository)[0])
+        return Check(name, Verdict.PASSED, f"repository {repo} of stanza {stanza.name} can be read", "unreadable", repo)
+    found = pgbackrest.meaning(repository.message)
+    code = "unreachable" if found and found[0] == pgbackrest.NO_HOST else "unreadable"
+    return Check(name, Verdict.FAILED, pgbackrest.why_unreadable(stanza, repository)[0], code, repo)
 
 
 def described(stanza: pgbackrest.Stanza, repository: pgbackrest.Repository) -> dict[str, t.Any]:

@@ -58,7 +58,7 @@ verdict:
   type: str
   sample: passed
 checks:
-  description: Result for each archive and each backup, with verdict and reason.
+  description: Result for each archive and each backup. Select by code, repo and backup, because a name may change.
   returned: success
   type: list
   elements: dict
@@ -66,6 +66,9 @@ checks:
     - name: "repository 1: files of backup 20261123-094201F"
       verdict: failed
       reason: "of 1259 files: 1 checksum invalid"
+      code: backup_damaged
+      repo: 1
+      backup: 20261123-094201F
 """
 
 import typing as t
@@ -75,7 +78,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import repository_files_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import pgbackrest
 
 
@@ -99,7 +102,7 @@ def read(client: pgbackrest.Client, repo: int) -> list[Check]:
     try:
         done = client.call(f"--repo={repo}", "--output=text", "--verbose", "verify", stderr_level="info")
     except CommandError as error:
-        return [Check(f"repository {repo}: files", Verdict.UNKNOWN, error.stderr_tail.strip() or error.message)]
+        return [repository_files_rules.unread(repo, error.stderr_tail.strip() or error.message)]
     return repository_files_rules.judge(repo, done.stdout, done.stderr)
 
 

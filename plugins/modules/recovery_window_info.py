@@ -140,11 +140,11 @@ verdict:
   type: str
   sample: passed
 checks:
-  description: All checks, each with name, verdict and reason.
+  description: All checks, each with name, verdict and reason. Select by code and repo, because a name may change.
   returned: success
   type: list
   elements: dict
-  sample: [{name: "repository 1: WAL has no gap", verdict: passed, reason: ""}]
+  sample: [{name: "repository 1: WAL has no gap", verdict: passed, reason: "", code: wal_gap, repo: 1}]
 windows:
   description:
     - Each continuous range that can be restored, with its backups.

@@ -33,6 +33,11 @@ options:
     type: str
     choices: [state, input]
     default: state
+  codes:
+    description: Stable words for the faults. A test in a runbook reads them as C(steps.<step>.codes).
+    type: list
+    elements: str
+    default: []
   given:
     description: The wrong value.
     type: raw
@@ -83,6 +88,11 @@ next_command:
   sample: >-
     .venv/bin/ansible-playbook -i inventory.yml fraiseql.resilience.failover -e resilience_cluster=orders
     -e resilience_confirm=orders
+codes:
+  description: The value of O(codes).
+  returned: failure
+  type: list
+  elements: str
 assertion:
   description: The condition that is not met.
   returned: failure

@@ -82,10 +82,10 @@ steps:
     seconds: 300
     branches:
       - when: "archive_command is not pgBackRest's"
-        test: steps.look.said | select('search', 'archive_command') | list | length > 0
+        test: "'archive_command_foreign' in steps.look.codes"
         next: restore
       - when: archive_command is pgBackRest's, and a repository fails
-        test: steps.look.said | select('search', 'cannot archive') | list | length > 0
+        test: "'archiver_failing' in steps.look.codes"
         next: store
     next: {unknown: restore}
   - id: restore

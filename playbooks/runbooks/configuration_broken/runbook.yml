@@ -69,7 +69,7 @@ steps:
     seconds: 300
     branches:
       - when: PostgreSQL refuses a line of its files
-        test: "steps.look.said | select('search', ', line [0-9]+: ') | list | length > 0"
+        test: "'line_invalid' in steps.look.codes"
         next: put_back
       - {when: "Every line is accepted, and a setting waits for a restart", next: agreed}
     next: {unknown: escalated}

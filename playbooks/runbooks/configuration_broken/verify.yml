@@ -41,6 +41,7 @@
             verdict: "{{ 'passed' if unseen | length == 0 else 'unknown' }}"
             reason: "{{ (unseen | join(', ') ~ ' gave no answer') if unseen else 'each member answers' }}"
           - name: nothing_is_wrong_in_a_file
+            code: line_invalid
             verdict: "{{ 'passed' if wrong | length == 0 else 'failed' }}"
             reason: "{{ wrong | join('; ') | default('the files of ' ~ seen | join(', ') ~ ' can be applied', true) }}"
           - name: nothing_waits_for_a_restart

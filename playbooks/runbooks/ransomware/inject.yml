@@ -21,7 +21,7 @@
 
     - name: Check that the bucket can restore deleted objects
       fraiseql.resilience.require:
-        that: audit.checks | selectattr('name', 'in', needed) | rejectattr('verdict', '==', 'passed') | length == 0
+        that: needed is subset(audit.checks | selectattr('verdict', '==', 'passed') | map(attribute='name') | list)
         message: >-
           The drill did not start. It deletes both repositories, and repository 2 might not be recoverable from its bucket afterwards:
           {{ audit.checks | selectattr('name', 'in', needed) | rejectattr('verdict', '==', 'passed') | map(attribute='reason') |

@@ -90,13 +90,13 @@ steps:
     branches:
       - when: only the one in the object store
         test: >-
-          steps.which.said | select('search', 'repository 2 .* cannot be read') | list | length > 0
-          and steps.which.said | select('search', 'repository 1 .* cannot be read') | list | length == 0
+          steps.which.codes | select('in', ['repository_2_unreachable', 'repository_2_unreadable']) | list | length > 0
+          and steps.which.codes | select('in', ['repository_1_unreachable', 'repository_1_unreadable']) | list | length == 0
         next: called
       - when: only the one on the repository host, which does not answer
         test: >-
-          steps.which.said | select('search', 'repository 1 .* cannot be read: a host cannot be reached') | list | length > 0
-          and steps.which.said | select('search', 'repository 2 .* cannot be read') | list | length == 0
+          'repository_1_unreachable' in steps.which.codes
+          and steps.which.codes | select('in', ['repository_2_unreachable', 'repository_2_unreadable']) | list | length == 0
         next: host
       - {when: "none, both can be read", next: other}
       - {when: "both, or the repository host answers but its repository fails", next: escalated}

@@ -26,6 +26,8 @@ class Period:
     name: str
     begin: float
     end: float
+    #: ``2026-11`` for a month, or ``2026-11-26`` for the days until then.
+    file_part: str = ""
 
     def holds(self, record: Record) -> bool:
         moment = records.moment(record, "utc")
@@ -34,11 +36,6 @@ class Period:
     @property
     def seconds(self) -> float:
         return self.end - self.begin
-
-    @property
-    def file_part(self) -> str:
-        """Return ``2026-11`` for a month, or ``2026-11-26`` for the days until then."""
-        return self.name.rpartition(" ")[2]
 
     def as_dict(self) -> dict[str, str]:
         return {"name": self.name, "begin_utc": utc(self.begin), "end_utc": utc(self.end)}
@@ -50,7 +47,8 @@ def period_of(month: str | None, now: float) -> Period:
     :raises InputError: the value is not a month, or the month is in the future.
     """
     if not month:
-        return Period(f"{DAYS} days until {utc(now)[:10]}", now - DAYS * DAY, now)
+        today = utc(now)[:10]
+        return Period(f"{DAYS} days until {today}", now - DAYS * DAY, now, today)
     match = _MONTH.fullmatch(month)
     if match is None:
         raise InputError(
@@ -61,4 +59,4 @@ def period_of(month: str | None, now: float) -> Period:
     after = datetime(year + number // 12, number % 12 + 1, 1, tzinfo=timezone.utc).timestamp()
     if begin > now:
         raise InputError("the month is in the future", given=f"resilience_report_month={month}")
-    return Period(month, begin, min(after, now))
+    return Period(month, begin, min(after, now), month)

@@ -56,7 +56,7 @@ def backup_report(
         of_rows("verifications", tests, [one for one in failures if one["what"] == "verification"]),
         *(of_restores(repo, tests) for repo in known.repos),
         *(Check(f"retention_repository_{one['repo']}", Verdict(one["verdict"]), one["reason"]) for one in kept),
-        *(Check(one["name"], Verdict(one["verdict"]), one["reason"]) for one in told["checks"]),
+        *map(Check.of, told["checks"]),
     ]
     return {
         "schema": SCHEMA,

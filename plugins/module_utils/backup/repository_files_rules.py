@@ -35,9 +35,13 @@ def judge(repo: int, text: str, log: str = "") -> list[Check]:
     """
     found = list(_parts(text))
     if not found:
-        return [Check(f"repository {repo}: files", Verdict.UNKNOWN, "pgbackrest verify found no archive and no backup")]
+        return [unread(repo, "pgbackrest verify found no archive and no backup")]
     names = NAMED.findall(log)
     return [_check(repo, part, names) for part in found]
+
+
+def unread(repo: int, reason: str) -> Check:
+    return Check(f"repository {repo}: files", Verdict.UNKNOWN, reason, "files_unread", repo)
 
 
 class Part(t.NamedTuple):
@@ -66,15 +70,19 @@ def _parts(text: str) -> t.Iterator[Part]:
 
 
 def _check(repo: int, part: Part, names: t.Sequence[str]) -> Check:
-    name = f"repository {repo}: files of {part.kind} {part.name}"
+    code, label = ("backup_damaged", part.name) if part.kind == "backup" else ("wal_damaged", None)
+    return Check(f"repository {repo}: files of {part.kind} {part.name}", *_judged(part, names), code, repo, label)
+
+
+def _judged(part: Part, names: t.Sequence[str]) -> tuple[Verdict, str]:
     wrong = ", ".join(f"{number} {what}" for what, number in part.faults.items() if number)
     own = [one for one in names if part.name in one]
     shown = f" ({', '.join(own[:NAMES])}{', …' if len(own) > NAMES else ''})" if own else ""
     if part.status in ("in-progress", "in progress") and not wrong:
-        return Check(name, Verdict.UNKNOWN, "pgBackRest is still taking this backup")
+        return Verdict.UNKNOWN, "pgBackRest is still taking this backup"
     if wrong or part.valid < part.checked or part.status not in ("", "valid"):
         reason = wrong or part.status or f"{part.checked - part.valid} not valid"
-        return Check(name, Verdict.FAILED, f"pgBackRest checked {part.checked} files: {reason}{shown}")
+        return Verdict.FAILED, f"pgBackRest checked {part.checked} files: {reason}{shown}"
     if not part.checked:
-        return Check(name, Verdict.UNKNOWN, "pgBackRest found no file to check")
-    return Check(name, Verdict.PASSED, f"{part.checked} files have the checksum that they were stored with")
+        return Verdict.UNKNOWN, "pgBackRest found no file to check"
+    return Verdict.PASSED, f"{part.checked} files have the checksum that they were stored with"

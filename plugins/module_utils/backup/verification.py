@@ -50,6 +50,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository imp
     window_rules,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import (
+    WRONG_KEY,
     Client,
     Stanza,
     demand_readable,
@@ -172,10 +173,12 @@ def _look(order: Order, place: scratch.Place, found: Findings, run: Runner) -> S
         demand_readable(stanza, [order.repo])
         held = archive_facts.holdings(client, stanza, order.repo, place.bin_dir)
     except ResilienceError as error:
-        found.add(judge.readable(order.repo, error.message))
+        # With a wrong key, no backup can be restored.
+        verdict = Verdict.FAILED if WRONG_KEY in error.message else Verdict.UNKNOWN
+        found.add(window_rules.readable(order.repo, verdict, error.message))
         return None
     own = window_rules.windows(held)
-    found.add(Check(f"repository {order.repo}: it can be read", Verdict.PASSED, ""))
+    found.add(window_rules.readable(order.repo, Verdict.PASSED))
     found.add(*window_rules.judge_repository(held, own))
     key = backups_facts.named_key(Path(place.configuration), order.repo)
     found.add(judge.catalogued(order.repo, catalogue, {backup.label for backup in stanza.backups}, key))
@@ -189,7 +192,7 @@ def _files(source: Source, repo: int, deadline: Deadline) -> list[Check]:
             f"--repo={repo}", "--output=text", "--verbose", "verify", stderr_level="info", timeout=deadline.left()
         )
     except CommandError as error:
-        return [Check(f"repository {repo}: files", Verdict.UNKNOWN, error.stderr_tail.strip() or error.message)]
+        return [repository_files_rules.unread(repo, error.stderr_tail.strip() or error.message)]
     return repository_files_rules.judge(repo, done.stdout, done.stderr)
 
 
@@ -257,7 +260,7 @@ def _stale(repo: int, source: Source, name: content_store.Name, why: str) -> Che
     furthest = max((own.reach.lsn for own in source.windows), default=0)
     if age < STALE_SECONDS or furthest >= name.lsn:
         return None
-    return Check(f"repository {repo}: WAL has come since the newest manifest", Verdict.FAILED, why)
+    return Check(f"repository {repo}: WAL has come since the newest manifest", Verdict.FAILED, why, repo=repo)
 
 
 def _aim_at(order: Order, source: Source, found: Findings, request: scratch.Request, name: str) -> Aim:

@@ -13,32 +13,19 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
 
 LEVELS = ("quick", "standard", "full")
-#: Parts of pgbackrest.MEANINGS after which the state of the backup is still unknown.
-OUT_OF_REACH = (
-    "cannot be reached",
-    "is not trusted",
-    "refuses the key",
-    "gave no answer",
-    "another pgBackRest process",
-    "versions of pgBackRest differ",
-)
 LINES = 3
 #: Debian keeps these files outside the data directory. A restored cluster needs them to start as before.
 CONFIGURATION = ("postgresql.conf", "pg_hba.conf", "pg_ident.conf")
 
 
-def readable(repo: int, complaint: str) -> Check:
-    """Return the check of an unreadable repository: failed with a wrong key, as it cannot be restored; else unknown."""
-    wrong = "key is wrong" in complaint
-    return Check(f"repository {repo}: it can be read", Verdict.FAILED if wrong else Verdict.UNKNOWN, complaint)
+def restored(label: str, complaint: str = "", *, away: bool = False) -> Check:
+    """Check that pgBackRest restored the backup's files, each with its stored checksum.
 
-
-def restored(label: str, complaint: str = "") -> Check:
-    """Check that pgBackRest restored the backup's files, each with its stored checksum."""
+    :param away: pgBackRest could not get at the repository.
+    """
     name = "restore: files"
     if not complaint:
         return Check(name, Verdict.PASSED, f"backup {label} was restored")
-    away = any(words in complaint for words in OUT_OF_REACH)
     return Check(name, Verdict.UNKNOWN if away else Verdict.FAILED, f"backup {label}: {complaint}")
 
 
@@ -175,9 +162,8 @@ def catalogued(
     if not good:
         return None
     name, newest = f"repository {repo}: it holds what the catalogue says", good[-1]["label"]
-    if newest in labels:
-        return Check(name, Verdict.PASSED, f"the repository has {newest}, the newest good backup of the catalogue")
-    return Check(name, Verdict.FAILED, f"the repository lacks {newest}, the newest good backup of the catalogue")
+    verdict, has = (Verdict.PASSED, "has") if newest in labels else (Verdict.FAILED, "lacks")
+    return Check(name, verdict, f"the repository {has} {newest}, the newest good backup of the catalogue", repo=repo)
 
 
 def _some(lines: t.Sequence[str]) -> str:

@@ -32,6 +32,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import is_out_of_reach
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import last_switch
 
 #: Number of processors. Two checks share them: one reads rows, the other one checks heaps and indexes.
@@ -124,7 +125,7 @@ def _restore_files(aim: Aim, found: Findings, one: scratch.Scratch, deadline: De
         found.seconds["restore"] = round(one.restore(request, timeout=deadline.left()), 3)
     except CommandError as error:
         told = (error.stderr_tail.strip().splitlines() or [""])[-1]
-        found.add(judge.restored(request.backup.label, f"{error.message} ({told})"))
+        found.add(judge.restored(request.backup.label, f"{error.message} ({told})", away=is_out_of_reach(error)))
         raise _Failed from error
     found.add(judge.restored(request.backup.label))
     found.restored_bytes = request.backup.size

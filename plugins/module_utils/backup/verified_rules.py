@@ -58,28 +58,26 @@ def judge(told: Sequence[dict[str, t.Any]], repos: Sequence[int], now: float, mo
     :param told: the result of :func:`newest`.
     :param now: seconds since 1970.
     """
-    return [_of_repository(repo, [one for one in told if one["repo"] == repo], now, most_days) for repo in repos]
+    found = {repo: _judged([one for one in told if one["repo"] == repo], now, most_days) for repo in repos}
+    return [Check(f"repository {repo}: a backup was restored", *found[repo], "restore_test", repo) for repo in repos]
 
 
-def _of_repository(repo: int, own: Sequence[dict[str, t.Any]], now: float, most_days: float) -> Check:
-    name = f"repository {repo}: a backup was restored"
+def _judged(own: Sequence[dict[str, t.Any]], now: float, most_days: float) -> tuple[Verdict, str]:
     for one in own:
         if one["verdict"] == Verdict.FAILED.value:
             said = f"the {one['level']} verification of {one['label']} failed at {one['utc']}: {one['reason']}"
-            return Check(name, Verdict.FAILED, said)
+            return Verdict.FAILED, said
     passed = [one for one in own if one["level"] in RESTORING and one["verdict"] == Verdict.PASSED.value]
     ages = {one["level"]: age for one in passed if (age := age_days(one, now)) is not None}
     if not ages:
         ran = [one for one in own if one["level"] in RESTORING]
-        return Check(
-            name, Verdict.UNKNOWN, "no test restore has passed" if ran else "no backup has been restored for a test yet"
-        )
+        return Verdict.UNKNOWN, "no test restore has passed" if ran else "no backup has been restored for a test yet"
     level, age = min(ages.items(), key=lambda item: item[1])
     if age < -1:
-        return Check(name, Verdict.UNKNOWN, f"the last {level} verification is dated {-age:.1f} days in the future")
+        return Verdict.UNKNOWN, f"the last {level} verification is dated {-age:.1f} days in the future"
     verdict = Verdict.PASSED if age <= most_days else Verdict.UNKNOWN
     said = f"the last {level} verification passed {max(age, 0.0):.1f} days ago; the limit is {most_days:g} days"
-    return Check(name, verdict, said)
+    return verdict, said
 
 
 def age_days(one: Record, now: float) -> float | None:

@@ -17,6 +17,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 
 #: pgBackRest's command in archive_command. The path of pgBackRest does not matter.
 ARCHIVE_PUSH = "archive-push"
+#: A hazard quotes archive_command after these words. Evidence hides what follows them, because it may be a secret.
+BEFORE_COMMAND = "but with "
 #: Hazards that do not end by themselves, so a wait for a healthy cluster cannot succeed.
 LASTING = frozenset({"setting_below_primary", "system_id_mismatch"})
 #: Replay is behind if a reader blocks it and its last commit is older than this, or if this much WAL waits for it.
@@ -256,7 +258,7 @@ def _of_primary(primary: Member) -> t.Iterator[Hazard]:
         yield Hazard("archiver_failing", Verdict.FAILED, detail, primary.name)
     command = primary.archiver.get("command")
     if command is not None and ARCHIVE_PUSH not in command:
-        detail = f"{primary.name} does not archive WAL with pgBackRest, but with '{command}'"
+        detail = f"{primary.name} does not archive WAL with pgBackRest, {BEFORE_COMMAND}'{command}'"
         yield Hazard("archive_command_foreign", Verdict.FAILED, detail, primary.name)
 
 

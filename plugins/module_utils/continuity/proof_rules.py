@@ -88,7 +88,7 @@ def _verifications(plan: Plan, facts: Facts, repository: int) -> Iterator[tuple[
         # The level quick restores nothing. It can find a fault, but cannot prove a restore.
         quick = one.details.get("verification", {}).get("level") == "quick"
         for check in one.report["checks"]:
-            if check["name"].startswith(f"repository {repository}:") and (not quick or check["verdict"] == "failed"):
+            if check.get("repo") == repository and (not quick or check["verdict"] == "failed"):
                 yield Verdict(check["verdict"]), one
 
 

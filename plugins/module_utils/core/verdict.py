@@ -20,14 +20,28 @@ class Verdict(str, enum.Enum):
 
 @dataclass(frozen=True)
 class Check:
-    """The result of one check, and the reason for its verdict."""
+    """The result of one check, and the reason for its verdict.
+
+    People read ``name`` and ``reason``. Programs read ``code``, the stable word for the fault that the check looks for,
+    and ``repo`` and ``backup``, the repository's number and the backup's label.
+    """
 
     name: str
     verdict: Verdict
     reason: str
+    code: str | None = None
+    repo: int | None = None
+    backup: str | None = None
 
-    def as_dict(self) -> dict[str, str]:
-        return {**asdict(self), "verdict": self.verdict.value}
+    @classmethod
+    def of(cls, given: t.Mapping[str, t.Any]) -> Check:
+        """The reverse of :meth:`as_dict`."""
+        fields = (given.get(name) for name in ("code", "repo", "backup"))
+        return cls(str(given["name"]), Verdict(given["verdict"]), str(given["reason"]), *fields)
+
+    def as_dict(self) -> dict[str, t.Any]:
+        given = {name: value for name, value in asdict(self).items() if value is not None}
+        return {**given, "verdict": self.verdict.value}
 
 
 def worst(checks: t.Iterable[Check]) -> Verdict:

@@ -69,11 +69,8 @@ def check_given(given: t.Mapping[str, t.Any]) -> None:
             next_step="put your own fields under 'details'",
         )
     whole = report_schema()
-    wrong = [
-        f"{name}{reason.removeprefix('the record')}" if reason.startswith("the record") else f"{name}.{reason}"
-        for name, value in given.items()
-        for reason in schema.violations(_complete(name, value), {**whole["properties"][name], "$defs": whole["$defs"]})
-    ]
+    complete = {name: _complete(name, value) for name, value in given.items()}
+    wrong = schema.violations(complete, {"properties": whole["properties"], "$defs": whole["$defs"]})
     if wrong:
         raise InputError(f"the report does not match its schema: {'; '.join(wrong[:5])}", possible=f"schema {SCHEMA}")
     checks = as_checks(given.get("checks", []))
@@ -119,7 +116,7 @@ def of_judged(judged: t.Mapping[str, t.Any]) -> dict[str, t.Any]:
 
 
 def as_checks(given: t.Iterable[t.Mapping[str, t.Any]]) -> list[Check]:
-    return [Check(one["name"], Verdict(one["verdict"]), one["reason"]) for one in given]
+    return [Check.of(one) for one in given]
 
 
 def merge(inner: t.Mapping[str, t.Any], outer: t.Mapping[str, t.Any]) -> dict[str, t.Any]:

@@ -32,15 +32,20 @@ def violations(record: t.Any, schema: Schema) -> list[str]:
 
     :raises KeyError: the schema uses a keyword that is not supported.
     """
+    return [f"{path}: {reason}" for path, reason in violations_by_path(record, schema)]
+
+
+def violations_by_path(record: t.Any, schema: Schema) -> list[tuple[str, str]]:
+    """The same violations, each as path and reason."""
     return list(_violations(record, schema, "", schema))
 
 
-def _violations(value: t.Any, schema: Schema, path: str, root: Schema) -> t.Iterator[str]:
+def _violations(value: t.Any, schema: Schema, path: str, root: Schema) -> Reasons:
     for keyword, expected in schema.items():
         if keyword in _WORDS:
             continue
         for where, reason in _KEYWORDS[keyword](value, expected, schema):
-            yield f"{_join(path, where) or 'the record'}: {reason}"
+            yield _join(path, where) or "the record", reason
         for where, part, inner in _parts(keyword, value, expected, schema, root):
             yield from _violations(part, inner, _join(path, where), root)
 

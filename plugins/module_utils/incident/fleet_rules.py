@@ -109,4 +109,4 @@ def _errors(reasons: Iterable[str]) -> list[Check]:
 
 
 def _not_passed(checks: Iterable[Facts]) -> list[Check]:
-    return [Check(one["name"], Verdict(one["verdict"]), one["reason"]) for one in checks if one["verdict"] != "passed"]
+    return [Check.of(one) for one in checks if one["verdict"] != "passed"]

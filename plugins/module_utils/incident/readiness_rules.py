@@ -13,10 +13,9 @@ but a healthy cluster still passes. A failed proof fails the verdict.
 
 from __future__ import annotations
 
-import re
 import statistics
 import typing as t
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import datetime
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import verified_rules
@@ -25,7 +24,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.servin
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_rules
-from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import serves
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import place, serves
 
 SCHEMA = "fraiseql.resilience/status/1"
 #: Disasters that can be drilled, and what a recovery needs: a standby, a standby in another region, a backup, or a
@@ -49,23 +48,12 @@ KEPT_BYTES = 256 * 2**20
 #: Maximum age of a restore test in days. Restore tests run daily, so this allows six failures in a row.
 VERIFICATION_DAYS = 7
 
-#: Name of a recovery_window check of the repository in the object store. Its number ends in 2 for every key.
-SECOND = re.compile(r"repository \d*2:")
-#: Name of a restore test's check.
-RESTORE_TEST = re.compile(r"repository \d+: a backup was restored")
-#: Names of the checks that fail if the archive has another timeline than the primary's as the newest.
-OTHER_TIMELINE = re.compile(r"repository \d+: no timeline is (foreign|newer)")
-#: End of the name of a member's check by :func:`serving_checks`.
-CAN_SERVE = " can serve as primary"
-#: Name of a check by :func:`left_out_checks`.
-LEFT_OUT = re.compile(r"\S+ archives to repository (\d+)")
-#: Name of the check by :func:`rotation_checks`.
-ROTATION = "the key rotation has ended"
-#: Name of the check that fails if a serving repository lacks a timeline's history.
-HISTORY = re.compile(r"repository \d: each timeline has its history")
-#: Names of the checks that fail if a serving repository does not answer, or is damaged.
-UNREAD = re.compile(r"repository \d: it can be read")
-DAMAGED = re.compile(r"repository \d: (backups are there|page checksums hold|no segment is there twice)")
+#: Codes of the checks that fail if the archive has another timeline than the primary's as the newest.
+OTHER_TIMELINE = {"timeline_foreign", "timeline_newer"}
+#: Codes of the checks that fail if a repository is damaged.
+DAMAGED = {"backup_missing", "page_checksums", "segment_twice"}
+#: Code of all checks by :func:`cluster_checks`.
+MEMBERS = "members"
 
 Facts = t.Mapping[str, t.Any]
 
@@ -125,7 +113,8 @@ def judge(
     clients = client_write_rules.judge(writes, cluster)
     restored, awaited = verification_checks(window, forecast, now, verification_days)
     # Client writes come first. The other checks decide ``recoverable``.
-    needed = [clients.check(), *cluster_checks(cluster), *repository_checks(cluster, window), *restored]
+    members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
+    needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
     needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving))]
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
@@ -135,7 +124,7 @@ def judge(
     proofs = [*serving_checks(cluster, Serving(serving)), *awaited, *forecast_checks(forecast), *disasters]
     unproven = [one for one in proofs if one.verdict is Verdict.UNKNOWN]
     decisive = [*needed, *(one for one in proofs if one not in unproven)]
-    playbook, variables = advice([one.name for one in decisive if one.verdict is not Verdict.PASSED], cluster, window)
+    playbook, variables = advice([one for one in decisive if one.verdict is not Verdict.PASSED], cluster, window)
     return {
         "schema": SCHEMA,
         "utc": now.isoformat(timespec="seconds").replace("+00:00", "Z"),
@@ -168,7 +157,7 @@ def disasters_of(cluster: Facts | None, window: Facts | None) -> list[str]:
     """
     regions = {one["region"] for one in (cluster or {}).get("members", [])}
     left_out = {"region"} if len(regions) == 1 else set()
-    if window is not None and not any(SECOND.match(one["name"]) for one in window["checks"]):
+    if window is not None and {place(one.get("repo", 0)) for one in window["checks"]} == {1}:
         left_out.add("second")
     return [name for name, need in DISASTERS.items() if need not in left_out]
 
@@ -202,15 +191,19 @@ def member_line(member: Facts) -> dict[str, t.Any]:
 def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]:
     """Report each standby that lacks what its databases use, or that could not be checked."""
     primary = (cluster or {}).get("primary")
+
+    def check(name: str, verdict: Verdict, reason: str) -> Check:
+        return Check(f"{name} can serve as primary", verdict, reason, "cannot_serve")
+
     for name, reason in serving.failed.items():
-        yield Check(f"{name}{CAN_SERVE}", Verdict.UNKNOWN, f"{name} was not checked: {reason}")
+        yield check(name, Verdict.UNKNOWN, f"{name} was not checked: {reason}")
     for name, found in serving.read.items():
         if lacks := serving.lacks(name, primary):
             said = f"{name} lacks {lacks}, so statements would fail after its promotion. Install what it lacks"
-            yield Check(f"{name}{CAN_SERVE}", Verdict.FAILED, said)
+            yield check(name, Verdict.FAILED, said)
         elif found["unread"]:
             said = f"resilience_reader cannot read these databases on {name}: {listed(found['unread'])}"
-            yield Check(f"{name}{CAN_SERVE}", Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
+            yield check(name, Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
 
 
 def left_out_checks(serving: Serving) -> t.Iterator[Check]:
@@ -218,7 +211,7 @@ def left_out_checks(serving: Serving) -> t.Iterator[Check]:
     for name, found in serving.read.items():
         for repo in found.get("left_out_repositories", []):
             said = f"{name} leaves out repository {repo} since a recovery, until it can reach it during a rejoin"
-            yield Check(f"{name} archives to repository {repo}", Verdict.FAILED, said)
+            yield Check(f"{name} archives to repository {repo}", Verdict.FAILED, said, "left_out", repo)
 
 
 def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]:
@@ -226,7 +219,7 @@ def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]
     hosts = {"the repository host": window or {}, **serving.read}
     if both := [name for name, found in hosts.items() if found.get("has_two_keys")]:
         said = f"a key rotation has not ended: two keys are in use on {listed(both)}. If it still runs, wait for it"
-        yield Check(ROTATION, Verdict.FAILED, said)
+        yield Check("the key rotation has ended", Verdict.FAILED, said, "two_keys")
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -244,7 +237,7 @@ def cluster_checks(cluster: Facts | None) -> list[Check]:
 def repository_checks(cluster: Facts | None, window: Facts | None) -> list[Check]:
     if window is None:
         return [Check("repositories", Verdict.UNKNOWN, "the host of repository 1 did not answer")]
-    found = [Check(one["name"], Verdict(one["verdict"]), one["reason"] or "no problem") for one in window["checks"]]
+    found = [Check.of({**one, "reason": one["reason"] or "no problem"}) for one in window["checks"]]
     # No WAL goes to the repositories of an earlier key any more.
     written = sorted({one["repo"] for one in window["windows"] if serves(one["repo"])})
     return [*found, *newer_timelines(cluster, window), *(archive_check(repo, cluster, window) for repo in written)]
@@ -258,7 +251,8 @@ def newer_timelines(cluster: Facts | None, window: Facts) -> t.Iterator[Check]:
         if newer:
             said = f"repository {one['repo']} has WAL of timeline {max(newer)}, but the primary is on timeline {own}"
             name = f"repository {one['repo']}: no timeline is newer"
-            yield Check(name, Verdict.FAILED, f"{said}. A member that starts while no primary answers would follow it")
+            said += ". A member that starts while no primary answers would follow it"
+            yield Check(name, Verdict.FAILED, said, "timeline_newer", one["repo"])
 
 
 def archive_check(repo: int, cluster: Facts | None, window: Facts) -> Check:
@@ -301,7 +295,7 @@ def verification_checks(
             left = (
                 f"no restore test yet, due within {verification_days - age:.1f} days (the playbook verify runs one now)"
             )
-            awaited.append(Check(check.name, Verdict.UNKNOWN, left))
+            awaited.append(replace(check, reason=left))
         else:
             due.append(check)
     return due, awaited
@@ -317,36 +311,44 @@ def first_backup_days(repo: int, window: Facts | None, now: datetime) -> float |
 
 def forecast_checks(forecast: Facts | None) -> list[Check]:
     """Return the forecast's checks: does the next restore meet the objective?"""
-    return [Check(one["name"], Verdict(one["verdict"]), one["reason"]) for one in (forecast or {}).get("checks", [])]
+    return [Check.of(one) for one in (forecast or {}).get("checks", [])]
 
 
-def advice(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> tuple[str | None, Facts]:
+def advice(wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None) -> tuple[str | None, Facts]:
     """Return the playbook to run next, and its variables. None: all checks have passed."""
     if not wrong:
         return None, {}
     if window is not None and not window["windows"]:
         return "backup", {}
-    needs_rejoin = "cluster_commits_unconfirmed" in wrong or _repository_is_back(wrong, window)
-    if (needs_rejoin or _gap_is_recent(wrong, cluster, window)) and "clients_can_write" not in wrong:
+    names, codes = {one.name for one in wrong}, {one.code for one in wrong}
+    # A fault of the members comes before a fault of the repositories.
+    can_refill = MEMBERS not in codes and (
+        _repository_is_back(wrong, window) or ("wal_gap" in codes and _gap_is_recent(cluster, window))
+    )
+    if (can_refill or "cluster_commits_unconfirmed" in names) and "clients_can_write" not in names:
         return "rejoin", {}
     if cluster and window and (completion := _completion(wrong, cluster, window)):
         return completion
-    if (cluster or {}).get("engine") == "manual" and all(OTHER_TIMELINE.match(name) for name in wrong):
+    if (cluster or {}).get("engine") == "manual" and codes <= OTHER_TIMELINE:
         return "runbooks.split_brain.respond", {}
-    if all(name.endswith(CAN_SERVE) for name in wrong):
+    if codes == {"cannot_serve"}:
         return "status", {}
-    return "verify" if all(RESTORE_TEST.match(name) for name in wrong) else "detect", {}
+    return "verify" if codes == {"restore_test"} else "detect", {}
 
 
-def _completion(wrong: t.Sequence[str], cluster: Facts, window: Facts) -> tuple[str, Facts] | None:
+def _completion(wrong: t.Sequence[Check], cluster: Facts, window: Facts) -> tuple[str, Facts] | None:
     """What adds a missing part to the repositories. Faults of members and of repositories come first."""
-    faults = {name for name in wrong if name.startswith(("cluster", "clients")) or UNREAD.match(name)}
-    # Once the repository host has the new key, it refuses the WAL of members that have both.
-    if ROTATION in wrong and faults <= {"cluster_archiver_failing"}:
-        return "rotate_repository_key", {}
-    if faults or any(DAMAGED.match(name) or OTHER_TIMELINE.match(name) for name in wrong):
+    codes = {one.code for one in wrong}
+    serving = {one.code for one in wrong if one.repo and serves(one.repo)}
+    faults = {one.name for one in wrong if one.code == MEMBERS or one.name == "clients_can_write"}
+    if "unreadable" in serving:
         return None
-    if any(map(HISTORY.match, wrong)):
+    # Once the repository host has the new key, it refuses the WAL of members that have both.
+    if "two_keys" in codes and faults <= {"cluster_archiver_failing"}:
+        return "rotate_repository_key", {}
+    if faults or serving & DAMAGED or codes & OTHER_TIMELINE:
+        return None
+    if "history_missing" in serving:
         return "rejoin", {}
     restorable = {one["repo"] for one in window["windows"] if one["timeline"] == cluster["timeline"]}
     archiving = {one["repo"] for one in window.get("timelines", []) if one["newest"] == cluster["timeline"]}
@@ -354,22 +356,20 @@ def _completion(wrong: t.Sequence[str], cluster: Facts, window: Facts) -> tuple[
     return ("backup", {"resilience_backup_type": "full", "resilience_backup_repo": repo}) if repo else None
 
 
-def _repository_is_back(wrong: t.Sequence[str], window: Facts | None) -> bool:
-    """Whether a repository answers that a member leaves out. A fault of the members comes first."""
-    left_out = {int(found[1]) for found in map(LEFT_OUT.fullmatch, wrong) if found}
+def _repository_is_back(wrong: t.Sequence[Check], window: Facts | None) -> bool:
+    """Whether a repository answers that a member leaves out."""
     answering = {one["repo"] for one in (window or {}).get("windows", [])}
-    return bool(left_out & answering) and not any(name.startswith("cluster") for name in wrong)
+    return any(one.code == "left_out" and one.repo in answering for one in wrong)
 
 
-def _gap_is_recent(wrong: t.Sequence[str], cluster: Facts | None, window: Facts | None) -> bool:
-    """Whether the primary should still have the missing WAL of an earlier timeline. Faults of members come first."""
+def _gap_is_recent(cluster: Facts | None, window: Facts | None) -> bool:
+    """Whether the primary should still have the missing WAL of an earlier timeline."""
     written = [one["written_lsn"] for one in (cluster or {}).get("members", []) if one["standing"] == "primary"]
-    if not written or not written[0] or any(name.startswith("cluster") for name in wrong):
+    if not written or not written[0]:
         return False
     torn = [one for one in current_windows(cluster, window) if one.get("ends_in_gap") and one["first_missing"]]
     gaps = [one["to_lsn"] for one in torn if int(one["first_missing"][:8], 16) < one["timeline"]]
-    recent = any(0 < lsn_number(written[0]) - lsn_number(gap) < KEPT_BYTES for gap in gaps)
-    return recent and any(name.endswith("WAL has no gap") for name in wrong)
+    return any(0 < lsn_number(written[0]) - lsn_number(gap) < KEPT_BYTES for gap in gaps)
 
 
 def verification_line(one: Facts, now: datetime) -> dict[str, t.Any]:

@@ -81,7 +81,7 @@ def judge(account: t.Mapping[str, t.Any], request: Request) -> dict[str, t.Any]:
 def check_of(given: t.Mapping[str, t.Any]) -> Check:
     """:raises ValueError: ``given`` is not a check."""
     try:
-        return Check(str(given["name"]), Verdict(given["verdict"]), str(given["reason"]))
+        return Check.of(given)
     except (KeyError, TypeError) as error:
         raise ValueError(f"a check needs name, verdict and reason: {given!r}") from error
 

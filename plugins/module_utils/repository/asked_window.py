@@ -22,7 +22,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import (
     archive_facts,
     generations,
@@ -272,12 +272,11 @@ def _reported(reading: Reading, promotion: t.Mapping[str, t.Any] | None) -> dict
     windows = {repo: window_rules.windows(held) for repo, held in reading.held.items()}
     checks = []
     for repo in sorted({*reading.held, *reading.unread}):
-        name = f"repository {repo}: it can be read"
         if repo in reading.unread:
-            checks.append(Check(name, Verdict.UNKNOWN, reading.unread[repo]))
+            checks.append(window_rules.readable(repo, Verdict.UNKNOWN, reading.unread[repo]))
         else:
             checks += [
-                Check(name, Verdict.PASSED, ""),
+                window_rules.readable(repo, Verdict.PASSED),
                 *window_rules.judge_repository(reading.held[repo], windows[repo]),
             ]
     promoted = [

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandError,
     CommandFailed,
     CommandTimedOut,
     InputError,
@@ -32,6 +33,9 @@ LOCKED = 50
 
 WRONG_KEY = "the repository's key is wrong"
 NO_PRIMARY, NO_HOST = "no primary could be reached", "a host cannot be reached"
+NOT_TRUSTED = "the certificate of the repository is not trusted"
+ACCESS_REFUSED = "the object store refuses the access key"
+BUSY = "another pgBackRest process works on this stanza"
 NOT_REPLAYED = "the standby has not replayed up to the backup's start in time"
 TWO_VERSIONS = r"expected value '([^']+)' for greeting key 'version' but got '([^']+)'"
 #: Pattern of an error message, its meaning with the pattern's groups, and the next step. The first match counts.
@@ -48,12 +52,12 @@ MEANINGS: tuple[tuple[str, str, str], ...] = (
     ),
     (
         r"unable to verify certificate|certificate verify failed|unable to find hostname",
-        "the certificate of the repository is not trusted",
+        NOT_TRUSTED,
         "check the authority (pgbackrest_s3_ca_file, resilience_tls_ca) and the name in the certificate",
     ),
     (
         r"SignatureDoesNotMatch|InvalidAccessKeyId|AccessDenied|403 \(Forbidden\)",
-        "the object store refuses the access key",
+        ACCESS_REFUSED,
         "check pgbackrest_s3_key, pgbackrest_s3_key_secret and their permissions in the bucket",
     ),
     (
@@ -73,7 +77,7 @@ MEANINGS: tuple[tuple[str, str, str], ...] = (
     ),
     (
         r"unable to acquire lock",
-        "another pgBackRest process works on this stanza",
+        BUSY,
         "wait until that process has ended (pgbackrest info shows its progress), then run this command again",
     ),
     (
@@ -398,17 +402,29 @@ def meaning(complaint: str) -> tuple[str, str] | None:
     return None
 
 
+def _meaning_of_error(complaint: str) -> tuple[str, str] | None:
+    """The ERROR line decides. A WARN line may only report a member that is down."""
+    return meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
+
+
+def is_out_of_reach(error: CommandError) -> bool:
+    """Whether pgBackRest could not get at the repository, so that the state of its backups is unknown."""
+    if isinstance(error, CommandTimedOut) or re.search(TWO_VERSIONS, error.stderr_tail):
+        return True
+    found = _meaning_of_error(error.stderr_tail)
+    return found is not None and found[0] in (NO_HOST, NOT_TRUSTED, ACCESS_REFUSED, BUSY)
+
+
 def primary_may_help(complaint: str) -> bool:
     """Whether a failed backup from a standby may succeed from the primary: the repository is not the problem."""
-    found = meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
+    found = _meaning_of_error(complaint)
     return found is None or found[0] in (NO_HOST, NO_PRIMARY, NOT_REPLAYED)
 
 
 def explained(error: CommandFailed) -> CommandFailed:
     """Return the same error with its meaning and the next step. ``stderr_tail`` keeps pgBackRest's own message."""
     complaint = error.stderr_tail
-    # The ERROR line decides. A WARN line may only report a member that is down.
-    found = meaning(complaint[complaint.find("ERROR:") :] if "ERROR:" in complaint else complaint)
+    found = _meaning_of_error(complaint)
     if (found is None or found[0] == NO_PRIMARY) and re.search(TWO_VERSIONS, complaint):
         # pgBackRest only warns about a member with another version, and then misses that member.
         found = meaning(complaint)

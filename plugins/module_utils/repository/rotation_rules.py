@@ -102,13 +102,8 @@ def _meets(looked: Facts, earlier: int, repo: int) -> Check:
 
 def _unseen(looked: Facts, repo: int, name: str) -> Check:
     """Return a failed check if the repository has no window, or an unknown one if it could not be read."""
-    reasons = [
-        f"{one['name']}: {one['reason']}"
-        for one in looked["checks"]
-        if one["name"].startswith(f"repository {repo}:") and one["verdict"] != "passed"
-    ]
-    unread = any(
-        one["name"] == f"repository {repo}: it can be read" and one["verdict"] == "unknown" for one in looked["checks"]
-    )
+    wrong = [one for one in map(Check.of, looked["checks"]) if one.repo == repo and one.verdict is not Verdict.PASSED]
+    reasons = [f"{one.name}: {one.reason}" for one in wrong]
+    unread = any(one.code == "unreadable" and one.verdict is Verdict.UNKNOWN for one in wrong)
     verdict = Verdict.UNKNOWN if unread else Verdict.FAILED
     return Check(name, verdict, "; ".join(reasons) or "the repository has no recovery window")

@@ -251,22 +251,26 @@ def judge_repository(holdings: Holdings, own: t.Sequence[Window]) -> list[Check]
     """Check a repository for damaged and missing backups, WAL and histories."""
     chain = holdings.chain
     name = f"repository {chain.repo}"
-    checks = [_check(f"{name}: a backup can be restored", bool(own), f"{name} has no backup with all of its WAL")]
-    broken = [b.label for b in holdings.backups if b.error]
-    checks.append(_check(f"{name}: page checksums hold", not broken, f"wrong checksums in {', '.join(broken)}"))
+
+    def check(code: str, what: str, well: bool, otherwise: str) -> Check:
+        verdict, reason = (Verdict.PASSED, "") if well else (Verdict.FAILED, otherwise)
+        return Check(f"{name}: {what}", verdict, reason, code, chain.repo)
+
+    broken = ", ".join(b.label for b in holdings.backups if b.error)
     gone = sorted({label for b in holdings.backups for label in (b.label, *b.references)} - holdings.labels)
-    checks.append(_check(f"{name}: backups are there", not gone, f"{name} lacks {', '.join(gone)}"))
     holes = [window.reach.missing or "" for window in own if window.reach.reason and window.timeline == chain.newest()]
     holes += without_wal(holdings)
-    missing = f"WAL segments are missing: {', '.join(sorted(set(holes)))}"
-    checks.append(_check(f"{name}: WAL has no gap", not holes, missing))
     lost = ", ".join(f"{number:08X}.history" for number in chain.lost_histories)
-    checks.append(_check(f"{name}: each timeline has its history", not lost, f"{name} lacks {lost}"))
-    twice = [chain.name(line.number, n) for line in chain.timelines.values() for n in line.contradictions]
-    checks.append(
-        _check(f"{name}: no segment is there twice", not twice, f"two servers wrote {', '.join(twice)}: a split brain")
-    )
-    return [*checks, _foreign(chain)]
+    twice = ", ".join(chain.name(line.number, n) for line in chain.timelines.values() for n in line.contradictions)
+    return [
+        check("no_backup", "a backup can be restored", bool(own), f"{name} has no backup with all of its WAL"),
+        check("page_checksums", "page checksums hold", not broken, f"wrong checksums in {broken}"),
+        check("backup_missing", "backups are there", not gone, f"{name} lacks {', '.join(gone)}"),
+        check("wal_gap", "WAL has no gap", not holes, f"WAL segments are missing: {', '.join(sorted(set(holes)))}"),
+        check("history_missing", "each timeline has its history", not lost, f"{name} lacks {lost}"),
+        check("segment_twice", "no segment is there twice", not twice, f"two servers wrote {twice}: a split brain"),
+        Check(f"{name}: no timeline is foreign", *_foreign(chain), "timeline_foreign", chain.repo),
+    ]
 
 
 def judge_promotion(repo: int, holdings: Holdings | None, timeline: int) -> Check:
@@ -298,18 +302,18 @@ def judge_promotion(repo: int, holdings: Holdings | None, timeline: int) -> Chec
     return Check(name, Verdict.PASSED, str(window))
 
 
-def _foreign(chain: Chain) -> Check:
+def _foreign(chain: Chain) -> tuple[Verdict, str]:
     """Check for a foreign timeline: it has a history but no WAL, and WAL of another timeline arrived later."""
-    name, unborn = f"repository {chain.repo}: no timeline is foreign", chain.unborn()
+    unborn = chain.unborn()
     newest = chain.timelines[chain.newest() or 0].last_time if unborn and chain.newest() else 0
     foreign = [line for line in unborn if line.history_time < newest]
     listed = ", ".join(f"{line.number:08X}.history" for line in foreign or unborn)
     if foreign:
         reason = f"{listed} arrived before WAL of timeline {chain.newest()}, and its own timeline has no WAL"
-        return Check(name, Verdict.FAILED, reason)
+        return Verdict.FAILED, reason
     if unborn:
-        return Check(name, Verdict.UNKNOWN, f"{listed} has no WAL yet; after a promotion, WAL follows soon")
-    return Check(name, Verdict.PASSED, "")
+        return Verdict.UNKNOWN, f"{listed} has no WAL yet; after a promotion, WAL follows soon"
+    return Verdict.PASSED, ""
 
 
 def without_wal(holdings: Holdings) -> list[str]:
@@ -323,8 +327,8 @@ def without_wal(holdings: Holdings) -> list[str]:
     return missing
 
 
-def _check(name: str, well: bool, otherwise: str) -> Check:
-    return Check(name, Verdict.PASSED if well else Verdict.FAILED, "" if well else otherwise)
+def readable(repo: int, verdict: Verdict, reason: str = "") -> Check:
+    return Check(f"repository {repo}: it can be read", verdict, reason, "unreadable", repo)
 
 
 def strays(chain: Chain, timeline: int) -> list[int]:

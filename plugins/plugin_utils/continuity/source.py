@@ -17,7 +17,7 @@ import yaml
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.model import DATABASE, Finding, Plan
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.schema import violations
+from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.schema import violations_by_path
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.documents import SCHEMAS
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
@@ -125,8 +125,8 @@ def _errors(document: t.Any) -> Iterator[Finding]:
         yield Finding("format", "", f"The file contains no plan. Begin with a copy of {EXAMPLE}")
         return
     schema = json.loads((SCHEMAS / "continuity.schema.json").read_text(encoding="utf-8"))
-    wrong = violations(document, schema)
+    wrong = violations_by_path(document, schema)
     if not wrong:
-        wrong = [f"{part}: it is empty" for part in ("escalation", "failures", "copies") if not document[part]]
-        wrong += [] if "rpo" in document["services"][DATABASE] else [f"services.{DATABASE}.rpo: it is missing"]
-    yield from (Finding("format", text.partition(": ")[0], text) for text in wrong)
+        wrong = [(part, "it is empty") for part in ("escalation", "failures", "copies") if not document[part]]
+        wrong += [] if "rpo" in document["services"][DATABASE] else [(f"services.{DATABASE}.rpo", "it is missing")]
+    yield from (Finding("format", path, f"{path}: {reason}") for path, reason in wrong)

@@ -80,15 +80,17 @@ def _unproven(status: t.Mapping[str, t.Any]) -> list[str]:
     found: dict[str, list[str]] = {}
     for one in status["checks"]:
         if one["name"] in status["unproven"]:
-            found.setdefault(one["reason"], []).append(_short(one["name"]))
+            found.setdefault(one["reason"], []).append(_short(one))
     return (
         ["", "Not proven yet", *(f"  {', '.join(names)}: {reason}" for reason, names in found.items())] if found else []
     )
 
 
-def _short(check: str) -> str:
+def _short(check: t.Mapping[str, t.Any]) -> str:
     """The name of a check, without what its reason already says."""
-    return check.removeprefix("recovery_from_").removeprefix("forecast_").removesuffix(": a backup was restored")
+    if check.get("code") == "restore_test":
+        return f"repository {check['repo']}"
+    return str(check["name"]).removeprefix("recovery_from_").removeprefix("forecast_")
 
 
 def _table(

@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.known import Expression
 
 #: Fields of a step that a test can use.
-ATTRIBUTES = ("outcome", "said")
+ATTRIBUTES = ("outcome", "said", "codes")
 #: Ansible's own tests for texts.
 _TEXT_TESTS = ("match", "search", "regex")
 #: Output of steps that have found no fact: nothing, or only a hyphen.
@@ -42,7 +42,7 @@ def read(text: str) -> Expression:
 def holds(text: str, steps: Mapping[str, Mapping[str, t.Any]]) -> bool:
     """Whether a test is true.
 
-    :param steps: by ID, each with ``outcome`` and ``said``. Both are empty for a step that was not done yet.
+    :param steps: by ID, each with ``outcome``, ``said`` and ``codes``. All are empty for a step that was not done yet.
     :raises jinja2.TemplateError: the test cannot be evaluated.
     """
     expression = _environment().compile_expression(text, undefined_to_none=False)
@@ -53,7 +53,9 @@ def _holds_without_fact(text: str, steps: Collection[str]) -> bool:
     """Whether the test can be true although no step has found a fact."""
     for outcomes in itertools.product(OUTCOMES, repeat=len(steps)):
         for said in _NO_FACT:
-            known = {step: {"outcome": one, "said": [*said]} for step, one in zip(steps, outcomes, strict=True)}
+            known = {
+                step: {"outcome": one, "said": [*said], "codes": []} for step, one in zip(steps, outcomes, strict=True)
+            }
             with contextlib.suppress(jinja2.TemplateError):
                 if holds(text, known):
                     return True
@@ -77,7 +79,7 @@ def _wrong(tree: nodes.Template) -> Iterator[str]:
             yield f"the test uses {name.name}, but only steps is defined"
     for node in tree.find_all(nodes.Getattr):
         if isinstance(node.node, nodes.Getattr) and _is_steps(node.node.node) and node.attr not in ATTRIBUTES:
-            yield f"the test reads {node.attr} of a step, but a step has only {' and '.join(ATTRIBUTES)}"
+            yield f"the test reads {node.attr} of a step, but a step has only {', '.join(ATTRIBUTES)}"
     for comparison in tree.find_all(nodes.Compare):
         yield from _never(comparison)
 

@@ -20,7 +20,8 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps
 
 #: A person repeats a check until a change has taken effect. Seconds to do this at most, and seconds between two checks.
 PATIENCE_SECONDS, LOOK_SECONDS = 60, 2
-_STATUS = re.compile(r"exit status (\d+)")
+_EXIT = "exit status"
+_STATUS = re.compile(rf"{_EXIT} (\d+)")
 
 
 class Hands(Steps):
@@ -73,7 +74,7 @@ def _play(name: str, hosts: str, command: Command, parameters: t.Mapping[str, t.
         "name": "It ended well",
         "ansible.builtin.assert": {
             "that": "typed.rc == 0",
-            "fail_msg": "exit status {{ typed.rc }}: {{ (typed.stderr or typed.stdout) | trim }}",
+            "fail_msg": _EXIT + " {{ typed.rc }}: {{ (typed.stderr or typed.stdout) | trim }}",
             "quiet": True,
         },
     }

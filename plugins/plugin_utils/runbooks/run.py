@@ -113,7 +113,7 @@ class Run:
         if result.found.asks:
             wants = f"An approval or a confirmation is missing, and nothing was done: {'; '.join(result.found.said)}"
             return Asked(now.where, now.step.title, wants)
-        done = Done(now.where, result.found.outcome, result.found.said)
+        done = Done(now.where, result.found.outcome, result.found.said, codes=result.found.codes)
         self._ended(now, done, result.seconds, result.found.evidence)
         return None
 
@@ -159,7 +159,7 @@ class Run:
         self._show(now.where, f"is checked again: {now.step.title}", None)
         result = self._doing.run(self._doing.prepared(now))
         self._record.keep(now.where, result.told)
-        after = Done(now.where, result.found.outcome, result.found.said)
+        after = Done(now.where, result.found.outcome, result.found.said, codes=result.found.codes)
         took = {"took_seconds": round(result.seconds, 3), "evidence": list(result.found.evidence)}
         told = {"title": now.step.title, **walk.as_fields(after), **took}
         self._record.append(walk.RECHECKED, place=place, was=before.outcome, **told)
@@ -230,8 +230,10 @@ class DryRun:
             return Done(now.where, "success") if self.supposed else None
         found = self._doing.run(prepared).found
         if not self.supposed:
-            return self._noted(now, Done(now.where, found.outcome, found.said), found.outcome)
-        return self._noted(now, Done(now.where, "success", found.said), f"{found.outcome} as it is now")
+            return self._noted(now, Done(now.where, found.outcome, found.said, codes=found.codes), found.outcome)
+        return self._noted(
+            now, Done(now.where, "success", found.said, codes=found.codes), f"{found.outcome} as it is now"
+        )
 
     def _noted(self, now: Standing, done: Done, words: str) -> Done:
         after = self._plan.standing([*self._done, done])

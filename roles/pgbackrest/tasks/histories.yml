@@ -23,4 +23,4 @@
   vars:
     __pgbackrest_lacking: >-
       {{ __pgbackrest_window.checks | selectattr('verdict', '==', 'failed')
-         | selectattr('name', '==', 'repository %s: each timeline has its history' | format(item)) }}
+         | selectattr('code', '==', 'history_missing') | selectattr('repo', '==', item | int) }}

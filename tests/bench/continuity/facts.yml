@@ -41,8 +41,8 @@ evidence:
       follow_ups: [{id: 2027-01-03-4f2a10, action: Print the contacts, owner: ben, due: 2027-02-01}]
   rows_tabletop: {days_ago: 13, operation: tabletop, scenario: data_loss, details: {decided_seconds: 900}}
   region_tabletop: {days_ago: 14, operation: tabletop, scenario: cross_region_restore, details: {decided_seconds: 780}}
-  near: {days_ago: 2, operation: verify, checks: [{name: "repository 1: restored", verdict: passed}], details: {verification: {level: standard}}}
-  far: {days_ago: 6, operation: verify, checks: [{name: "repository 2: restored", verdict: passed}], details: {verification: {level: full}}}
+  near: {days_ago: 2, operation: verify, checks: [{name: restored, repo: 1, verdict: passed}], details: {verification: {level: standard}}}
+  far: {days_ago: 6, operation: verify, checks: [{name: restored, repo: 2, verdict: passed}], details: {verification: {level: full}}}
   calls:
     days_ago: 15
     operation: communication

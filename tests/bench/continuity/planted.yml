@@ -409,7 +409,7 @@
     evidence:
       near:
         verdict: failed
-        checks: [{name: "repository 1: restored", verdict: passed}, {name: "repository 1: amcheck", verdict: failed}]
+        checks: [{name: restored, repo: 1, verdict: passed}, {name: amcheck, repo: 1, verdict: failed}]
   line: "repository: 1"
 
 - name: "Alerts are a control, but monitoring is off"

@@ -357,12 +357,20 @@ def test_free_space_is_checked_only_if_a_backup_is_still_missing(tmp_path: Path,
 def test_old_damage_does_not_fail_a_key_rotation(tmp_path: Path) -> None:
     """A gap stays until its backups expire, and the repositories of the new key do not have it."""
     last = yaml.safe_load((PLAYBOOKS / "rotate_repository_key.yml").read_text())[-1]
-    found = [{"name": f"repository {repo}: WAL has no gap", "verdict": "failed"} for repo in (1, 11, 12)]
+    found = [{"name": "any words", "repo": repo, "verdict": "failed"} for repo in (1, 11, 12)]
     known = {"rotated": {"checks": []}, "escrow": {"checks": []}, "window": {"checks": found}}
     known["afterwards"] = {"hazards": [{"code": "receiver_away", "detail": "away"}]}
     code, said, judged = run(tmp_path, [kept(tmp_path, "checks")], {**last["vars"], **known})
     assert code == 0, said
     assert judged == [found[0], {"name": "pg_receivewal streams", "verdict": "failed", "reason": "away"}]
+
+
+def test_a_key_rotation_does_not_pass_without_a_check_of_its_repositories(tmp_path: Path) -> None:
+    last = yaml.safe_load((PLAYBOOKS / "rotate_repository_key.yml").read_text())[-1]
+    known = {name: {"checks": [], "hazards": []} for name in ("rotated", "escrow", "window", "afterwards")}
+    code, said, judged = run(tmp_path, [kept(tmp_path, "checks")], {**last["vars"], **known})
+    assert code == 0, said
+    assert [one["verdict"] for one in t.cast(t.Any, judged)] == ["unknown"]
 
 
 # A failover ----------------------------------------------------------------------------------------------------------

@@ -305,18 +305,26 @@ def test_an_agent_with_an_old_result_does_not_prevent_the_detection() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "said", "taken"),
+    ("name", "result", "leads_to"),
     [
-        ("configuration_broken", "pg-a1: /etc/postgresql/17/main/pg_hba.conf, line 9: invalid connection type", True),
-        ("configuration_broken", "pg-a1: max_wal_senders, shared_buffers", False),
+        ("configuration_broken", {"codes": ["line_invalid"]}, "put_back"),
+        ("configuration_broken", {"codes": []}, None),
+        (
+            "archiving_fails",
+            {"hazards": [{"code": "archiver_failing"}, {"code": "archive_command_foreign"}]},
+            "restore",
+        ),
+        ("archiving_fails", {"hazards": [{"code": "archiver_failing"}]}, "store"),
+        ("archiving_fails", {"hazards": [{"code": "slot_lost"}]}, None),
     ],
 )
-def test_a_decision_is_automatic_only_for_the_runbooks_own_fault(name: str, said: str, taken: bool) -> None:
+def test_a_decision_is_automatic_only_for_the_runbooks_own_fault(name: str, result: Task, leads_to: str | None) -> None:
     [source] = [one for one in catalogue.sources() if one.folder == name]
     [decision] = [step for step in source.document["steps"] if step["type"] == "decision"]
-    [test] = [branch["test"] for branch in decision["branches"] if "test" in branch]
-    look = {"outcome": "failure", "said": [f"observer: {said}."]}
-    assert expressions.holds(test, {"look": look}) is taken
+    found = outcome.judged(outcome.Ran(2, False, 120, [{"kind": "answer", "result": result}], [], False, True))
+    steps = {"look": {"codes": found.codes}}
+    held = (one["next"] for one in decision["branches"] if "test" in one and expressions.holds(one["test"], steps))
+    assert next(held, None) == leads_to
 
 
 @pytest.mark.parametrize(("name", "asked"), [("application_locked_out", "on_purpose"), ("slot_unused", "whose")])
@@ -381,7 +389,7 @@ def test_pgbackrests_output_shows_which_repository_does_not_answer(
     assert found.outcome == ("failure" if unread else "success")
     [source] = [one for one in catalogue.sources() if one.folder == "store_unreachable"]
     [decision] = [step for step in source.document["steps"] if step["type"] == "decision"]
-    which = {"outcome": found.outcome, "said": list(found.said)}
+    which = {"outcome": found.outcome, "codes": list(found.codes)}
     held = [
         one["next"]
         for one in decision["branches"]

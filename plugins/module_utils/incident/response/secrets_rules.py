@@ -13,6 +13,8 @@ import re
 import typing as t
 from collections.abc import Mapping
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import BEFORE_COMMAND
+
 HIDDEN = "(removed)"
 #: What precedes a secret, and the secret itself.
 _SECRETS = (
@@ -38,7 +40,7 @@ _SECRETS = (
     re.compile(r"(?P<kept>)\b(?:AKIA|ASIA)[0-9A-Z]{16}\b|\bgh[pousr]_\w{20,}|\bxox[a-z]-[\w-]+|\beyJ[\w-]+\.[\w.-]+"),
 )
 #: The text of a setting or of a statement that a message quotes.
-_QUOTED = re.compile(r"(but with |changed to |STATEMENT: |QUERY: |DETAIL: ).*", re.DOTALL)
+_QUOTED = re.compile(rf"({re.escape(BEFORE_COMMAND)}|changed to |STATEMENT: |QUERY: |DETAIL: ).*", re.DOTALL)
 
 
 def masked(text: str) -> str:

@@ -21,7 +21,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.schema import Schema, violations
+from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.schema import Schema, violations_by_path
 
 Record = Mapping[str, t.Any]
 
@@ -220,7 +220,8 @@ def tag(runbook: str, step: str) -> str:
 
 def problems(document: t.Any, schema: Schema, name: str) -> list[Finding]:
     """Return the problems of a document by the schema. Empty: it is a valid runbook. ``name``: its name in findings."""
-    found = [_violation(name, one) for one in violations(document, schema)]
+    right = "a value as playbooks/schemas/runbook.schema.json describes"
+    found = [Finding("schema", name, where, wrong, right) for where, wrong in violations_by_path(document, schema)]
     return found or [one for step in document["steps"] for one in _of_type(name, step)]
 
 
@@ -307,11 +308,6 @@ _MADE: t.Final[dict[str, tuple[str, t.Callable[[t.Any], t.Any]]]] = {
     "command": ("commands", lambda given: tuple(Command(**one) for one in given)),
     "evidence": ("evidence", tuple),
 }
-
-
-def _violation(name: str, text: str) -> Finding:
-    where, _colon, wrong = text.partition(": ")
-    return Finding("schema", name, where, wrong, "a value as playbooks/schemas/runbook.schema.json describes")
 
 
 def _of_type(name: str, step: Record) -> Iterator[Finding]:

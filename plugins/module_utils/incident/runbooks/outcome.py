@@ -52,12 +52,16 @@ class Ran:
 
 @dataclass(frozen=True)
 class Outcome:
-    """``asks``: nothing was done, an approval or a confirmation is missing. ``evidence``: new evidence folders."""
+    """``asks``: nothing was done, an approval or a confirmation is missing. ``evidence``: new evidence folders.
+
+    ``codes``: the faults that the step found, for tests of decisions.
+    """
 
     outcome: str
     said: tuple[str, ...]
     asks: bool
     evidence: tuple[str, ...]
+    codes: tuple[str, ...] = ()
 
 
 def judged(ran: Ran) -> Outcome:
@@ -68,7 +72,7 @@ def judged(ran: Ran) -> Outcome:
         said = [line for line in ran.output if line.strip()][-3:]
     # Instructions for an approval are not shortened.
     lines = tuple(dict.fromkeys(line if asks else line[:LETTERS] for line in said))[:LINES]
-    return Outcome(outcome, lines, asks, tuple(_evidence(ran.told)))
+    return Outcome(outcome, lines, asks, tuple(_evidence(ran.told)), tuple(dict.fromkeys(_codes(ran.told))))
 
 
 def _outcome(ran: Ran) -> tuple[str, list[str]]:
@@ -122,6 +126,16 @@ def _reasons(result: Mapping[str, t.Any]) -> Iterator[str]:
             for one in result.get(name) or ():
                 if isinstance(one, Mapping) and one.get("verdict") != "passed" and one.get(text):
                     yield str(one[text])
+
+
+def _codes(told: Sequence[Told]) -> Iterator[str]:
+    """Yield the codes of unmet conditions, of hazards, and of checks that did not pass."""
+    for result in (one["result"] for one in told if one["kind"] == "answer"):
+        yield from result.get("codes", ())
+        for name in ("hazards", "checks"):
+            for one in result.get(name) or ():
+                if isinstance(one, Mapping) and one.get("verdict") != "passed" and "code" in one:
+                    yield f"repository_{one['repo']}_{one['code']}" if "repo" in one else one["code"]
 
 
 def _evidence(told: Sequence[Told]) -> Iterator[str]:

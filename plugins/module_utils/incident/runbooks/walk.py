@@ -49,6 +49,7 @@ class Done:
     by: str = ""
     answer: str = ""
     drill: bool = False
+    codes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -95,15 +96,15 @@ class _Walk:
                 given=f"step {done.where} in the record, step {self.where} in the runbook",
                 next_step="start the runbook from its beginning with -e resilience_runbook_anew=true",
             )  # fmt: skip
-        self._go_on(done.outcome, done.said, done.to)
+        self._go_on(done.outcome, done.said, done.to, done.codes)
 
-    def _go_on(self, outcome: str, said: Sequence[str], to: str = "") -> None:
+    def _go_on(self, outcome: str, said: Sequence[str], to: str = "", codes: Sequence[str] = ()) -> None:
         frame = self.frames[-1]
-        frame.known[frame.step.id] = {"outcome": outcome, "said": list(said)}
+        frame.known[frame.step.id] = {"outcome": outcome, "said": list(said), "codes": list(codes)}
         self._come_to(frame.book.by_id[to or frame.step.next[outcome]])
 
     def _enter(self, book: Runbook) -> None:
-        unknown = {step.id: {"outcome": "", "said": []} for step in book.steps}
+        unknown = {step.id: {"outcome": "", "said": [], "codes": []} for step in book.steps}
         self.frames.append(_Frame(book, book.steps[0], known=unknown))
         self._come_to(book.steps[0])
 
@@ -316,9 +317,10 @@ def as_fields(done: Done) -> dict[str, t.Any]:
         "by": done.by,
         "answer": done.answer,
         "drill": done.drill,
+        "codes": list(done.codes),
     }
 
 
 def _done(event: Mapping[str, t.Any]) -> Done:
-    answer, drill = event["answer"], event["drill"]
-    return Done(event["step"], event["outcome"], tuple(event["said"]), event["to"], event["by"], answer, drill)
+    answer, drill, codes = event["answer"], event["drill"], tuple(event.get("codes", ()))
+    return Done(event["step"], event["outcome"], tuple(event["said"]), event["to"], event["by"], answer, drill, codes)

@@ -47,7 +47,7 @@ def test_an_unreadable_repository_is_an_error_unless_only_a_report_is_requested(
     assert told["repositories"][0]["code"] == 99
     assert told["verdict"] == "failed"
     assert told["checks"] == [
-        {"name": "repository_1_can_be_read", "verdict": "failed",
+        {"name": "repository_1_can_be_read", "verdict": "failed", "code": "unreadable", "repo": 1,
          "reason": "repository 1 of stanza lab cannot be read: bad certificate"}
     ]  # fmt: skip
     assert (act(0)["verdict"], act(0)["checks"][0]["verdict"]) == ("passed", "passed")

@@ -20,7 +20,7 @@ NOW = datetime(2026, 11, 26, 12, tzinfo=timezone.utc).timestamp()
 SALTED = b"Salted__12345678and what pgBackRest encrypted"
 KEYS = ["archive/lab/archive.info", "backup/lab/backup.info", "backup/lab/20261126-000000F/backup.manifest"]
 WINDOW = {
-    "checks": [{"name": "repository 2: WAL has no gap", "verdict": "passed", "reason": ""}],
+    "checks": [{"name": "WAL has no gap", "repo": 2, "verdict": "passed", "reason": ""}],
     "windows": [
         {"repo": repo, "backups": ["20261126-000000F"], "last_backup_time": "2026-11-26 00:00:09+00"} for repo in (1, 2)
     ],

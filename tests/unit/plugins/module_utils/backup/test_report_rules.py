@@ -57,7 +57,9 @@ def test_months_are_in_utc() -> None:
 def test_the_current_month_ends_now_and_the_default_is_the_last_30_days() -> None:
     now = BEGIN + 86400
     assert periods.period_of("2026-11", now).end == now
-    assert periods.period_of(None, now) == periods.Period("30 days until 2026-11-02", now - 30 * 86400, now)
+    assert periods.period_of(None, now) == periods.Period(
+        "30 days until 2026-11-02", now - 30 * 86400, now, "2026-11-02"
+    )
     assert (periods.period_of(None, now).file_part, NOVEMBER.file_part) == ("2026-11-02", "2026-11")
 
 

@@ -95,12 +95,8 @@ def test_a_configuration_is_unknown_without_a_copy_and_fails_if_it_is_invalid() 
 
 
 def test_a_restore_that_could_not_start_is_unknown() -> None:
-    assert (
-        judge.restored("20261126-121216F", "restore ended with 49: a host cannot be reached").verdict.value == "unknown"
-    )
+    assert judge.restored("20261126-121216F", "restore ended with 49", away=True).verdict.value == "unknown"
     assert judge.restored("20261126-121216F", "unable to restore file: checksum").verdict.value == "failed"
-    assert judge.readable(1, "the repository's key is wrong").verdict.value == "failed"
-    assert judge.readable(1, "a host cannot be reached").verdict.value == "unknown"
 
 
 def test_the_newest_good_backup_of_the_catalogue_must_exist() -> None:

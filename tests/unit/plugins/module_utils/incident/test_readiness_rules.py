@@ -11,6 +11,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import readiness_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.readiness_rules import Drill
 
@@ -29,8 +30,9 @@ REMOTE = member("pg-b1", "standby", region="b", receiving_from="198.18.1.11")
 CLUSTER = {
     "primary": "pg-a1", "timeline": 3, "members": [PRIMARY, STANDBY, REMOTE], "hazards": [], "verdict": "passed",
 }  # fmt: skip
+GAP = {"name": "repository 1: WAL has no gap", "verdict": "failed", "code": "wal_gap", "repo": 1}
 WINDOW = {
-    "checks": [{"name": f"repository {repo}: WAL has no gap", "verdict": "passed", "reason": ""} for repo in (1, 2)],
+    "checks": [{**GAP, "name": f"WAL of {repo}", "repo": repo, "verdict": "passed", "reason": ""} for repo in (1, 2)],
     "windows": [
         {"repo": 1, "timeline": 3, "to_lsn": "0/13000000"},
         {"repo": 1, "timeline": 2, "to_lsn": "0/9000000"},
@@ -128,7 +130,7 @@ def test_a_newer_timeline_than_the_primarys_is_reported(newest: int, aside: list
 
 
 def test_missing_wal_in_a_repository_is_reported() -> None:
-    gap = {"name": "repository 1: WAL has no gap", "verdict": "failed", "reason": "0000000C is missing"}
+    gap = {**GAP, "reason": "0000000C is missing"}
     assert wrong(judged(window={**WINDOW, "checks": [gap, WINDOW["checks"][1]]})) == {
         gap["name"]: ("failed", "0000000C is missing")
     }
@@ -228,7 +230,7 @@ def test_a_new_cluster_passes_and_lists_what_is_unproven() -> None:
 
 @pytest.mark.parametrize("broken", ["no backup", "gap", "archiving", "no standby", "clients"])
 def test_requirements_of_a_recovery_can_still_fail(broken: str) -> None:
-    gap = {"name": "repository 1: WAL has no gap", "verdict": "failed", "reason": "0000000C is missing"}
+    gap = {**GAP, "reason": "0000000C is missing"}
     hazard = {"code": "archiver_failing", "verdict": "failed", "detail": "pg-a1 cannot archive 0000000C"}
     refused = {"name": "gw-a", "fault": "unreachable", "reason": "Connection refused", "seconds": 0.0}
     given: dict[str, t.Any] = {
@@ -286,7 +288,7 @@ def test_a_standby_that_lacks_a_library_prevents_a_yes() -> None:
 def test_a_rejoin_is_advised_for_a_gap_that_it_can_fill(written: str, timeline: int, advice: str) -> None:
     gap = {"to_lsn": "0/11000000", "ends_in_gap": True, "first_missing": f"{timeline:08X}0000000000000011"}
     window = {
-        "checks": [{"name": "repository 1: WAL has no gap", "verdict": "failed", "reason": ""}],
+        "checks": [{**GAP, "reason": ""}],
         "windows": [{"repo": 1, "timeline": 3, **gap}],
     }
     cluster = {**CLUSTER, "members": [{**PRIMARY, "written_lsn": written}, STANDBY]}
@@ -327,17 +329,19 @@ def test_an_unfinished_key_rotation_is_advised_once_all_members_run(
 @pytest.mark.parametrize(
     ("also", "has_two_keys", "advice"),
     [
-        ("1: each timeline has its history", False, "rejoin"),
-        ("1: it can be read", False, "detect"),
-        ("2: no timeline is foreign", False, "detect"),
-        ("2: backups are there", False, "detect"),
-        ("2: it can be read", True, "detect"),
-        ("22: it can be read", True, "rotate_repository_key"),
+        (("history_missing", 1), False, "rejoin"),
+        (("unreadable", 1), False, "detect"),
+        (("timeline_foreign", 2), False, "detect"),
+        (("backup_missing", 2), False, "detect"),
+        (("unreadable", 2), True, "detect"),
+        (("unreadable", 22), True, "rotate_repository_key"),
     ],
 )
-def test_only_a_sound_repository_gets_its_missing_history(also: str, has_two_keys: bool, advice: str) -> None:
-    names = ("2: each timeline has its history", also)
-    checks = [{"name": f"repository {name}", "verdict": "failed", "reason": ""} for name in names]
+def test_only_a_sound_repository_gets_its_missing_history(
+    also: tuple[str, int], has_two_keys: bool, advice: str
+) -> None:
+    faults = (("history_missing", 2), also)
+    checks = [{**GAP, "code": code, "repo": repo, "reason": ""} for code, repo in faults]
     assert judged(window={**WINDOW, "checks": checks, "has_two_keys": has_two_keys})["next_playbook"] == advice
 
 
@@ -348,3 +352,27 @@ def test_a_repository_with_the_primarys_wal_and_no_backup_for_it_needs_one(
     windows = [WINDOW["windows"][0], {"repo": 2, "timeline": 2, "to_lsn": "0/9000000"}]
     status = judged(window={**WINDOW, "windows": windows, "timelines": [{"repo": 2, "newest": newest, "aside": []}]})
     assert (status["next_playbook"], status["next_variables"].get("resilience_backup_repo")) == (advice, repo)
+
+
+@pytest.mark.parametrize(
+    ("given", "advice"),
+    [
+        ({"forecast": {**FORECAST, "verified": []}}, "verify"),
+        ({"serving": [{"item": "pg-a2", "lacks": [], "unread": [], "left_out_repositories": [1]}]}, "rejoin"),
+        ({"serving": [{"item": "pg-a2", "lacks": ["hstore"], "unread": []}]}, "status"),
+        ({"window": {**WINDOW, "has_two_keys": True}}, "rotate_repository_key"),
+        ({"window": {**WINDOW, "checks": [{**GAP, "code": "history_missing", "reason": ""}]}}, "rejoin"),
+        ({"window": {**WINDOW, "timelines": [{"repo": 1, "newest": 4, "aside": []}]}}, "runbooks.split_brain.respond"),
+    ],
+)
+def test_the_advice_does_not_depend_on_the_words_of_a_check(given: dict[str, t.Any], advice: str) -> None:
+    cluster = {**CLUSTER, "engine": "manual"}
+    status = judged(cluster=cluster, **given)
+    reworded = [Check.of({**one, "name": "a", "reason": "b"}) for one in status["checks"] if one["verdict"] != "passed"]
+    assert status["next_playbook"] == advice
+    assert readiness_rules.advice(reworded, cluster, given.get("window", WINDOW))[0] == advice
+
+
+def test_checks_without_a_repository_leave_out_no_disaster() -> None:
+    window = {**WINDOW, "checks": [{"name": "a", "verdict": "passed", "reason": ""}]}
+    assert readiness_rules.disasters_of(CLUSTER, window) == list(readiness_rules.DISASTERS)

@@ -254,3 +254,18 @@ def test_the_primary_replaces_a_lost_standby_but_not_a_full_repository() -> None
         assert pgbackrest.primary_may_help(complaint)
     for complaint in ("ERROR: [064]: No space left on device", "WARN: x\nERROR: [050]: unable to acquire lock"):
         assert not pgbackrest.primary_may_help(complaint)
+
+
+@pytest.mark.parametrize(
+    ("stderr", "away"),
+    [
+        ("ERROR: [049]: unable to connect to 'repo-a:8432'", True),
+        ("ERROR: [039]: HTTP request failed with 403 (Forbidden)", True),
+        ("ERROR: [050]: unable to acquire lock", True),
+        ("WARN: unable to connect\nERROR: [026]: error restoring 'base/1/1': checksum does not match", False),
+        ("ERROR: [095]: CryptoError: unable to flush", False),
+    ],
+)
+def test_pgbackrests_own_words_tell_whether_a_repository_is_out_of_reach(stderr: str, away: bool) -> None:
+    error = pgbackrest.explained(CommandFailed("any words", argv=["pgbackrest", "restore"], rc=1, stderr=stderr))
+    assert pgbackrest.is_out_of_reach(error) is away

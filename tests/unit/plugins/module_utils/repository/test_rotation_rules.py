@@ -74,7 +74,9 @@ def test_a_new_key_with_missing_wal_needs_another_backup() -> None:
 
 def test_an_unreadable_repository_is_unknown() -> None:
     facts = looked(window(1, "0/8000000", "0/C000000"), repository_11="passed")
-    facts["checks"] = [{"name": "repository 11: it can be read", "verdict": "unknown", "reason": "key is wrong"}]
+    facts["checks"] = [
+        {"name": "any words", "code": "unreadable", "repo": 11, "verdict": "unknown", "reason": "key is wrong"}
+    ]
     open_one, meets = rotation_rules.handover(facts, [11], [1])
     assert (open_one.verdict.value, meets.verdict.value) == ("passed", "unknown") and "key is wrong" in meets.reason
 

@@ -35,7 +35,7 @@ GOOD: dict[str, t.Any] = {
 }
 #: A result of the module recovery_window_info.
 WINDOW: dict[str, t.Any] = {
-    "checks": [{"name": f"repository {repo}: WAL has no gap", "verdict": "passed", "reason": ""} for repo in (1, 2)],
+    "checks": [{"name": "any words", "repo": repo, "verdict": "passed", "reason": ""} for repo in (1, 2)],
     "windows": [
         {
             "repo": 1,
@@ -230,9 +230,9 @@ def edited(**given: t.Any) -> dict[str, t.Any]:
 
 @pytest.mark.parametrize(("verdict", "reason"), [("failed", "missing: 0000000100000000000000A0"), ("unknown", "?")])
 def test_an_incomplete_repository_fails(verdict: str, reason: str) -> None:
-    bad = {"name": "repository 2: WAL has no gap", "verdict": verdict, "reason": reason}
+    bad = {"name": "any words", "repo": 2, "verdict": verdict, "reason": reason}
     found = wrong(window=edited(checks=[*WINDOW["checks"], bad]))
-    assert found == {"repository_whole": (verdict, f"repository 2: WAL has no gap: {reason}")}
+    assert found == {"repository_whole": (verdict, f"any words: {reason}")}
 
 
 def test_a_repository_without_data_is_unknown() -> None:

@@ -40,7 +40,10 @@ def test_an_expression_is_true_or_false(text: str, holds: bool) -> None:
         ("true) }}{{ (true", "the test is not a valid Jinja expression"),
         ("steps.look.said | frobnicate", "No filter named 'frobnicate'"),
         ("look.outcome == 'failure'", "the test uses look, but only steps is defined"),
-        ("steps.look.verdict == 'failed'", "the test reads verdict of a step, but a step has only outcome and said"),
+        (
+            "steps.look.verdict == 'failed'",
+            "the test reads verdict of a step, but a step has only outcome, said, codes",
+        ),
         (
             "steps.look.outcome in ['failure', 'unknow']",
             "'unknow' is not an outcome; possible outcomes are success, failure, unknown",

@@ -91,8 +91,8 @@ def test_a_failed_playbook_is_advised_only_if_its_name_is_the_whole_command(
 
 def test_a_test_can_only_use_results_of_earlier_steps() -> None:
     now = stands(Done("look", "failure", ("it rises",)))
-    assert now.known["look"] == {"outcome": "failure", "said": ["it rises"]}
-    assert now.known["drain"] == {"outcome": "", "said": []}
+    assert now.known["look"] == {"outcome": "failure", "said": ["it rises"], "codes": []}
+    assert now.known["drain"] == {"outcome": "", "said": [], "codes": []}
     assert now.book.id == "cellar_wet" and now.step.id == "choose"
 
 
@@ -114,7 +114,11 @@ def test_an_inner_runbook_returns_its_outcome() -> None:
     assert (now.where, now.book.id) == ("shut/look", "pump")
     assert now.known["look"]["outcome"] == ""
     well = [*into, *outcomes("shut/look success", "shut/dry success")]
-    assert stands(*well, among=among).known["shut"] == {"outcome": "success", "said": ["The cellar is dry"]}
+    assert stands(*well, among=among).known["shut"] == {
+        "outcome": "success",
+        "said": ["The cellar is dry"],
+        "codes": [],
+    }
     badly = [*into, *outcomes("shut/look failure")]
     now = stands(*badly, among=among)
     assert (now.where, now.known["shut"]["outcome"]) == ("drain", "failure")
