@@ -15,8 +15,8 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.vars import load_extra_vars
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import fleet_rules
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.fleet_rules import Entry
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import fleet_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet.fleet_rules import Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet import chosen, results, shown

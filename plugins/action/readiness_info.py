@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import readiness_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status import readiness_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed, trust

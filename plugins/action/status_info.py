@@ -13,7 +13,7 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import status_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status import status_facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, sealed
 

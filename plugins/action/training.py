@@ -15,8 +15,8 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import utc_now
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import training_rules as judge
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.training_rules import Training
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training import training_rules as judge
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import Training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, scenarios, training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, trust

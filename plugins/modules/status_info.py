@@ -99,7 +99,7 @@ problems:
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import set_common_umask
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import status_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status import status_facts
 
 
 def main() -> None:

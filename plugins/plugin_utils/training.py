@@ -28,9 +28,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle as bundles
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import training_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.training_rules import (
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training import training_rules as judge
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import (
     Operation,
     Steps,
     Training,

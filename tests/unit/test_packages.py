@@ -22,8 +22,8 @@ ROWS = (
     {"configuration"},
     {"adoption", "probe"},
     {"health"},
-    {"incident"},
-    {"continuity"},
+    {"fleet", "incident", "status"},
+    {"continuity", "training"},
 )
 ROW = {name: place for place, names in enumerate(ROWS) for name in names}
 #: What reaches a file, a process, a network or a clock.

@@ -13,8 +13,8 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import fleet_rules
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.fleet_rules import Attention, Entry
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import fleet_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet.fleet_rules import Attention, Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Prepared, Steps, events
 
 #: What playbooks/tasks/status_read.yml registers.

@@ -15,7 +15,7 @@ from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import bundle
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.fleet_rules import Attention, Facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet.fleet_rules import Attention, Facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html
 
 #: Checks whose reason is clear without their name.

@@ -16,7 +16,7 @@ from local_play import become_by, played
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import status_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status import status_facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
 
 SAMPLES = Path(__file__).resolve().parents[4] / "docs" / "examples"

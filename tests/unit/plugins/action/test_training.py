@@ -20,7 +20,7 @@ import yaml
 from sample_runbook import document
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import utc_now
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.training_rules import Training
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import Training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.training import Kept
 
 ANNA = ("-e", "resilience_trainee=anna")

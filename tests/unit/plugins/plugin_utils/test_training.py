@@ -27,7 +27,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import walk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import parsed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.outcome import Outcome
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.training_rules import Training
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import Training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Result

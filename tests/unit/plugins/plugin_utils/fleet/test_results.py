@@ -10,7 +10,7 @@ import typing as t
 from pathlib import Path
 from types import SimpleNamespace
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import fleet_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import fleet_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.outcome import Outcome
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet import results, shown
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Result

@@ -13,10 +13,10 @@ import pytest
 from sample_runbook import SCHEMA, document, step
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import training_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import document as runbooks
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import walk
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.training_rules import (
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training import training_rules as judge
+from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import (
     Operation,
     Steps,
     Training,

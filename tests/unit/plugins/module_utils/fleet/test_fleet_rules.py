@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import fleet_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import fleet_rules
 
 
 def entry(name: str, writes: str, verdict: str, *errors: str) -> fleet_rules.Entry:

@@ -12,8 +12,8 @@ from datetime import datetime, timedelta, timezone
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import readiness_rules
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.readiness_rules import Drill
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status import readiness_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.status.readiness_rules import Drill
 
 NOW = datetime(2026, 11, 23, 12, 0, tzinfo=timezone.utc)
 OBJECTIVES = {"rto_seconds": 3600, "rpo_seconds": 300}
