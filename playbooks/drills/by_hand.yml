@@ -7,8 +7,7 @@
     drill_engines: [manual]
     # If no transaction may fail, the probe waits longer than the gateway lets a client wait.
     drill_patience_seconds: "{{ 3 if drilled.drill.failures else 35 }}"
-    drilled: >-
-      {{ lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml }}
+    drilled: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario) }}"
 
 - name: Check that the cluster belongs to a lab
   ansible.builtin.import_playbook: ../runbooks/lab_only.yml
@@ -53,7 +52,7 @@
     - name: Judge the drill and sign its evidence
       ansible.builtin.include_tasks: ../tasks/judged.yml
       vars:
-        expected: "{{ (lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml).drill }}"
+        expected: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).drill }}"
         outage_expected: "{{ expected.outage }}"
         failures_allowed: "{{ expected.failures }}"
         # People record no times of phases.

@@ -180,7 +180,7 @@
         evidence_directory: "{{ resilience_evidence.path | dirname }}"
       register: followed
       vars:
-        book: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/primary_crash/runbook.yml') | from_yaml }}"
+        book: "{{ lookup('fraiseql.resilience.runbook', 'primary_crash') }}"
 
     - name: Store the time after the repair in a variable
       ansible.builtin.set_fact:

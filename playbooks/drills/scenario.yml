@@ -6,8 +6,7 @@
     drill_engines: "{{ drilled.applies_to.engines }}"
     # No transaction may fail, so the probe waits longer than the gateway lets a client wait.
     drill_patience_seconds: "{{ 3 if drilled.drill.failures else 35 }}"
-    drilled: >-
-      {{ lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml }}
+    drilled: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario) }}"
 
 - name: Wait briefly until no runbook matches the cluster
   hosts: "resilience_observer_{{ resilience_cluster }}"
@@ -42,7 +41,7 @@
     # Without signs, only people can notice the fault.
     - name: Read which signs the fault has
       ansible.builtin.set_fact:
-        signs: "{{ (lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml).detection.signs }}"
+        signs: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).detection.signs }}"
 
     - name: Detect which runbook matches the fault
       ansible.builtin.include_tasks: ../tasks/recognised.yml
@@ -77,7 +76,7 @@
     - name: Judge the drill and sign its evidence
       ansible.builtin.include_tasks: ../tasks/judged.yml
       vars:
-        expected: "{{ (lookup('ansible.builtin.file', playbook_dir ~ '/../runbooks/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml).drill }}"
+        expected: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).drill }}"
         outage_expected: "{{ expected.outage }}"
         failures_allowed: "{{ expected.failures }}"
         required_phases: [t3]

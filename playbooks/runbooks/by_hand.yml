@@ -60,7 +60,7 @@
       BEFORE: "{{ '%Y-%m-%d %H:%M:%S+00' | strftime((damaged_since - ('1970-01-01 00:00:00' | to_datetime)).total_seconds() - 1, utc=true) }}"
       BROKEN: "1"
       OTHER: "2"
-    book: "{{ lookup('ansible.builtin.file', playbook_dir ~ '/' ~ resilience_scenario ~ '/runbook.yml') | from_yaml }}"
+    book: "{{ lookup('fraiseql.resilience.runbook', playbook_dir ~ '/' ~ resilience_scenario) }}"
   tasks:
     - name: Run the commands of each step of the runbook
       ansible.builtin.include_tasks: ../tasks/followed_by_hand.yml

@@ -11,9 +11,10 @@ import shlex
 import time
 
 import rounds
-import yaml
-from rounds import TOP, Bench, RoundFailed, Samples
+from rounds import Bench, RoundFailed, Samples
 from witness import Witness
+
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
 ROWS = 100_000
 #: In the database with the ballast, so that both ways restore the whole gigabyte.
@@ -65,7 +66,7 @@ def by_playbook(bench: Bench) -> Samples:
 
 
 def by_hand(bench: Bench) -> Samples:
-    book = yaml.safe_load((TOP / "playbooks/runbooks/data_loss/runbook.yml").read_text(encoding="utf-8"))
+    book = catalogue.source(catalogue.RUNBOOKS, "data_loss").document
     typed = [one["run"] for step in book["steps"] if step["id"] == "table" for one in step["command"]]
     given = "STANZA=lab VERSION=$(ls /etc/postgresql) DATABASE=resilience TABLE=bench.invoices"
     script = "\n".join([f"cd /; {given} TIME={shlex.quote(damaged(bench))}", *typed, LOAD])

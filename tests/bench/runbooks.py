@@ -19,9 +19,9 @@ import typing as t
 from datetime import datetime, timezone
 from pathlib import Path
 
-import yaml
 from rounds import TOP, Bench, RoundFailed
 
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.scenarios import OPTIONAL
 
 FILE = TOP / "docs" / "runbooks-drilled.json"
@@ -90,7 +90,7 @@ def passed_by_hand(name: str) -> bool:
 
 def commands_of(name: str, top: Path = TOP) -> str:
     """Return a hash of the runbook's commands and their order."""
-    book = yaml.safe_load((top / f"playbooks/runbooks/{name}/runbook.yml").read_text(encoding="utf-8"))
+    book = catalogue.source(top / "playbooks/runbooks", name).document
     steps = [(step["id"], step.get("command"), step.get("next")) for step in book["steps"]]
     return hashlib.sha256(json.dumps(steps).encode()).hexdigest()[:16]
 
@@ -108,7 +108,7 @@ def followed_by_hand(top: Path = TOP) -> list[str]:
     return [
         name
         for name in scenarios(top)
-        if "no_command:" not in (top / f"playbooks/runbooks/{name}/runbook.yml").read_text()
+        if '"no_command":' not in json.dumps(catalogue.source(top / "playbooks/runbooks", name).document)
     ]
 
 

@@ -43,7 +43,7 @@ def tasks() -> t.Iterator[Path]:
     """Yield the files with tasks, except those that only run in a lab."""
     for pattern in ("roles/*/tasks/*.yml", "roles/*/handlers/*.yml", "roles/*/vars/**/*.yml", "playbooks/**/*.yml"):
         for path in sorted(TOP.glob(pattern)):
-            if "lab" not in path.parts and path.name not in ("fault.yml", "inject.yml", "runbook.yml"):
+            if "lab" not in path.parts and path.name not in ("fault.yml", "inject.yml", "runbook.yml", "steps.yml"):
                 yield path
 
 

@@ -15,10 +15,9 @@ import typing as t
 from pathlib import Path
 
 import pytest
-import yaml
 
-RUNBOOKS = sorted((Path(__file__).resolve().parents[2] / "playbooks/runbooks").glob("*/runbook.yml"))
-LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
+
 #: Runs the commands as the real users. After each move, the user postgres puts a link in place of the data directory.
 SUDO = """
 sudo() {
@@ -32,7 +31,7 @@ sudo() {
 @functools.cache
 def typed() -> list[str]:
     """Return the commands of all runbooks."""
-    books = [yaml.load(path.read_text(encoding="utf-8"), Loader=LOADER) for path in RUNBOOKS]
+    books = [source.document for source in catalogue.sources()]
     return [one["run"] for book in books for step in book["steps"] for one in step.get("command", [])]
 
 

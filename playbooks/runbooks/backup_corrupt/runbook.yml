@@ -83,13 +83,7 @@ steps:
     destructive: none
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_repo: $OTHER}}
     command:
-      - host: $STANDBY
-        run: |
-          # List what the cluster contains now, so that the restored copy can be compared with it.
-          sed --regexp-extended 's/"(fresh|stagger)_seconds": [0-9]+/"\1_seconds": 0/' /etc/fraiseql-resilience/content.json |
-          sudo -u postgres tee /tmp/content.json >/dev/null
-          sudo -u postgres /usr/local/lib/fraiseql-resilience/content /tmp/content.json /etc/fraiseql-resilience/member.json
-      - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
+      - use: list_content
       - {host: repositories, run: sudo systemctl start resilience-verify@standard-$OTHER.service}
     next: {success: heal, failure: heal_first, unknown: heal_first}
   - id: heal_first
@@ -126,21 +120,12 @@ steps:
     destructive: none
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_repo: $BROKEN}}
     command:
-      - host: $STANDBY
-        run: |
-          # List what the cluster contains now, so that the restored copy can be compared with it.
-          sed --regexp-extended 's/"(fresh|stagger)_seconds": [0-9]+/"\1_seconds": 0/' /etc/fraiseql-resilience/content.json |
-          sudo -u postgres tee /tmp/content.json >/dev/null
-          sudo -u postgres /usr/local/lib/fraiseql-resilience/content /tmp/content.json /etc/fraiseql-resilience/member.json
-      - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
+      - use: list_content
       - {host: repositories, run: sudo systemctl start resilience-verify@standard-$BROKEN.service}
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
-    type: check
+    use: check_recoverable
     title: Can the cluster be recovered right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
     command:
       - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
     next: {success: done, failure: escalated, unknown: escalated}

@@ -62,16 +62,10 @@ parameters:
   TIMELINE: The timeline that began with the restore. Step 15 sets it.
 steps:
   - id: look
-    type: check
+    use: find_primary
     title: Which hosts answer, and what can be restored?
-    text: This check passes only if a member is a healthy primary.
-    phase: response
     seconds: 120
     evidence: [which hosts answer, what each repository can restore and how long that would take]
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: before.json}}
-    command:
-      - host: observers
-        run: curl --silent --include --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/primary" | grep '^HTTP/1.1 200'
     next: {success: steady, failure: extent, unknown: extent}
   - id: extent
     type: decision
@@ -128,11 +122,7 @@ steps:
     command:
       - {host: members, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service && sudo systemctl mask postgresql@$VERSION-$INSTANCE.service}
       - {host: members, run: "! pgrep --list-full --exact postgres"}
-      - host: repositories
-        run: |
-          # Put the newest WAL of pg_receivewal into repository 1.
-          sudo -u postgres sh -c "cd /var/lib/fraiseql-resilience/received-wal/$STANZA && ls | grep -E '^[0-9A-F]{24}' | tail -n 64 |
-            tar --create --files-from - --file \$(sed --quiet 's/^repo1-path=//p' /etc/pgbackrest.conf)/received.tar"
+      - use: pack_received_wal
       - host: $PRIMARY
         run: |
           # Fetch it. Recovery reads it where the archive ends.
@@ -140,32 +130,7 @@ steps:
             sudo -u postgres tar --extract --transform 's/.partial$//' --directory /var/lib/fraiseql-resilience/received-wal
       - host: repositories
         run: sudo -u postgres sh -c "rm \$(sed --quiet 's/^repo1-path=//p' /etc/pgbackrest.conf)/received.tar"
-      - host: $PRIMARY
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --type=default \
-            --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
-      - host: $PRIMARY
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start --no-block postgresql@$VERSION-$INSTANCE.service
-          # Wait for the end of the recovery. If PostgreSQL stops before that, its log says why.
-          timeout 2400 sh -c "until sudo -u postgres psql -XAtc 'SELECT pg_is_in_recovery()' | grep -qx f; do
-            sleep 1; ! systemctl is-failed --quiet postgresql@$VERSION-$INSTANCE.service || exit 1; done"
-      - host: $PRIMARY
-        run: |
-          # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-          sudo -u postgres psql --command 'SELECT pg_reload_conf()'
-      - host: $PRIMARY
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+      - {use: restore, with: {OPTIONS: --type=default}}
     next: {success: serves, failure: escalated, unknown: escalated}
   - id: hosts_elsewhere
     type: manual
@@ -222,49 +187,12 @@ steps:
     command:
       - {host: $PRIMARY, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service && sudo systemctl mask postgresql@$VERSION-$INSTANCE.service}
       - {host: $PRIMARY, run: "! pgrep --list-full --exact postgres"}
-      - host: $PRIMARY
-        run: |
-          # Leave out repository 1, which is lost with the region.
-          sudo -u postgres touch /var/lib/fraiseql-resilience/lost-repository-1
-          sudo sed --in-place 's/^repo[0-9]*1-/# lost: &/' /etc/pgbackrest.conf
-      - host: $PRIMARY
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 --type=default \
-            --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
-      - host: $PRIMARY
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start --no-block postgresql@$VERSION-$INSTANCE.service
-          # Wait for the end of the recovery. If PostgreSQL stops before that, its log says why.
-          timeout 2400 sh -c "until sudo -u postgres psql -XAtc 'SELECT pg_is_in_recovery()' | grep -qx f; do
-            sleep 1; ! systemctl is-failed --quiet postgresql@$VERSION-$INSTANCE.service || exit 1; done"
-      - host: $PRIMARY
-        run: |
-          # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-          sudo -u postgres psql --command 'SELECT pg_reload_conf()'
-      - host: $PRIMARY
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+      - use: leave_out_repository_1
+      - {use: restore, with: {OPTIONS: --repo=2 --type=default}}
       - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 --type=incr --start-fast backup}
     next: {success: serves, failure: escalated, unknown: escalated}
   - id: serves
-    type: check
-    title: Does exactly one member serve as primary?
-    text: The output names the primary. By hand, the output is 1.
-    phase: recovery
-    seconds: 60
-    task: {module: cluster_info, host: observers, variables: {primary_within: 30, counted: [no_primary, two_primaries]}}
-    command:
-      - host: observers
-        run: curl --silent --include --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/primary" | grep --count '^HTTP/1.1 200' | grep -x 1
+    use: check_one_primary
     next: {success: rest, failure: escalated, unknown: escalated}
   - id: rest
     type: decision
@@ -276,166 +204,33 @@ steps:
       - {when: "yes, and it has hosts again", next: site}
     next: {unknown: escalated}
   - id: standbys
-    type: action
-    title: Rebuild the standbys
-    text: The playbook restore has done this already, and rejoin then changes nothing.
-    phase: aftercare
-    seconds: 7200
-    destructive: reversible
-    approvals: 1
-    irreversible: Old data on the standbys are replaced.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - host: $OTHERS
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --delta --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $OTHERS
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $OTHERS
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $OTHERS
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$PRIMARY,$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+    use: rebuild_standbys
     next: {success: whole, failure: whole, unknown: whole}
   - id: site
-    type: action
-    title: Set up the new hosts
-    text: By hand, restore the system disks of the hosts from their machine backups, then run this.
-    phase: aftercare
-    seconds: 7200
-    destructive: none
-    task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
-    command:
-      - host: repositories
-        run: |
-          sudo install --directory --owner postgres --group postgres --mode 750 /var/lib/pgbackrest /var/lib/fraiseql-resilience/received-wal/$STANZA
-          sudo systemctl start pgbackrest.service resilience-receivewal.service
-          timeout 60 sh -c "until sudo -u postgres pgbackrest --stanza=$STANZA stanza-create; do sleep 1; done"
+    use: set_up_hosts
     next: {success: repository, failure: escalated, unknown: escalated}
   - id: repository
-    type: action
-    title: Use repository 1 again
-    phase: aftercare
-    seconds: 3600
-    destructive: none
-    task: {module: pgbackrest_repository, host: members, variables: {stanza: $STANZA, repo: 1, state: present, refill_from: 2}}
-    command:
-      - host: $PRIMARY
-        run: |
-          # Use repository 1 again. The last command ends once it gets WAL.
-          sudo sed --in-place 's/^# lost: //' /etc/pgbackrest.conf
-          sudo rm --force /var/lib/fraiseql-resilience/lost-repository-1
-          timeout 600 sh -c "until sudo -u postgres pgbackrest --stanza=$STANZA check; do sleep 5; done"
-      - host: $PRIMARY
-        run: |
-          # Copy the WAL of this timeline from repository 2.
-          TIMELINE=$(sudo ls $DATA/pg_wal | grep history | tail -n 1 | cut --characters 1-8)
-          sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 repo-ls --recurse archive/$STANZA |
-            grep --only-matching --extended-regexp "${TIMELINE:?}([0-9A-F]{16}-|\\.history)" | tr --delete - | xargs -I {} sudo -u postgres sh -c "
-              pgbackrest --stanza=$STANZA --repo=2 archive-get {} /var/lib/postgresql/{} &&
-              timeout 60 sh -c 'until pgbackrest --stanza=$STANZA --no-archive-async archive-push /var/lib/postgresql/{}; do sleep 1; done' &&
-              rm /var/lib/postgresql/{}"
+    use: refill_repository_1
     next: {success: rejoin, failure: escalated, unknown: escalated}
   - id: rejoin
-    type: action
+    use: rejoin
+    with: {MEMBER: $OTHERS, SLOTS: "$PRIMARY,$OTHERS"}
     title: Rejoin all other members
     text: By hand, this replaces the data of every other member. Leave out a member that streams already.
-    phase: aftercare
     seconds: 7200
-    destructive: reversible
-    approvals: 1
     rollback: Rows that only one member had are kept on its host, in /var/lib/fraiseql-resilience/diverged, or by hand beside the new data.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $OTHERS, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
-      - {host: $OTHERS, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
-      - host: $OTHERS
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $OTHERS
-        run: |
-          sudo rm --force /var/lib/fraiseql-resilience/fenced
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $OTHERS
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $OTHERS
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$PRIMARY,$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
     next: {success: failback, failure: escalated, unknown: escalated}
   - id: failback
-    type: action
+    use: switch_over
+    with: {CANDIDATE: $HOME_MEMBER}
     title: Move the primary back to its region
-    text: >-
-      By hand, the first two blocks prepare both members for five minutes. The third one holds the clients, and the members do the rest within
-      seconds. If a block fails, stop. If the old primary still accepts writes, run sudo systemctl stop resilience-promotion on the standby.
-      Otherwise, the standby promotes itself if the old primary stops or restarts within ten minutes. If the third block failed, journalctl
-      --unit resilience-hold says why.
     phase: aftercare
     seconds: 7200
-    destructive: reversible
-    approvals: 1
     rollback: Move the primary again with the playbook switchover.
     task: {playbook: failback, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - host: $PRIMARY
-        run: |
-          # Cancel an earlier try.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo systemd-run --unit=resilience-demotion --collect --uid=postgres --property=RuntimeDirectory=resilience-demotion \
-            --property=ExecStopPost="+/bin/sh -c 'test ! -e /run/resilience-demotion/way-back || systemctl restart postgresql@$VERSION-$INSTANCE'" \
-            /usr/local/lib/fraiseql-resilience/stop_when_drained.py --candidate=$HOME_MEMBER --token=by-hand --deadline=300
-      - host: $HOME_MEMBER
-        run: |
-          # Cancel an earlier try. Its report would be taken for a new one.
-          sudo systemctl stop resilience-promotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/promotion.json
-          sudo systemd-run --unit=resilience-promotion --collect --uid=postgres --property=RuntimeDirectory=resilience-promotion \
-            /usr/local/lib/fraiseql-resilience/promote_when_shut_down.py --token=by-hand --deadline=600
-          timeout 20 sh -c 'until sudo grep --quiet "state\": \"armed" /var/lib/fraiseql-resilience/promotion.json; do sleep 1; done'
-      - host: $GATEWAY
-        run: >-
-          sudo systemd-run --unit=resilience-hold --collect --wait
-          --property=ExecStopPost='/usr/local/lib/fraiseql-resilience/hold_clients.py --resume --token=by-hand'
-          /usr/local/lib/fraiseql-resilience/hold_clients.py --old-primary=$PRIMARY --token=by-hand
-      - host: $PRIMARY
-        run: |
-          # This waits for the end of the switchover.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/demotion.json
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-          # Slots of its time as primary would keep WAL for ever.
-          sudo -u postgres psql --command "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)
-          FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"
     next: {success: whole, failure: whole, unknown: whole}
   - id: whole
-    type: check
-    title: Can the cluster be recovered again right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
-    command:
-      - host: observers
-        run: curl --silent --show-error --fail --fail-early --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/readyz"
-      - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
+    use: check_recoverable
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: steady, type: end, title: There is a healthy primary; find out why the alert fired, verdict: unknown}
   - {id: done, type: end, title: The service and its redundancy are back, verdict: passed}

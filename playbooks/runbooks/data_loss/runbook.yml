@@ -197,40 +197,11 @@ steps:
       - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
       - {host: members, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service && sudo systemctl mask postgresql@$VERSION-$INSTANCE.service}
       - {host: members, run: "! pgrep --list-full --exact postgres"}
-      - host: $PRIMARY
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --type=$TYPE "--target=$TARGET" --target-exclusive --target-action=promote \
-            --recovery-option='restore_command=/usr/local/lib/fraiseql-resilience/restore_wal.py %f "%p"' restore
-      - host: $PRIMARY
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start --no-block postgresql@$VERSION-$INSTANCE.service
-          # Wait for the end of the recovery. If PostgreSQL stops before that, its log says why.
-          timeout 2400 sh -c "until sudo -u postgres psql -XAtc 'SELECT pg_is_in_recovery()' | grep -qx f; do
-            sleep 1; ! systemctl is-failed --quiet postgresql@$VERSION-$INSTANCE.service || exit 1; done"
-      - host: $PRIMARY
-        run: |
-          # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-          sudo -u postgres psql --command 'SELECT pg_reload_conf()'
-      - host: $PRIMARY
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+      - {use: restore, with: {OPTIONS: '--type=$TYPE "--target=$TARGET" --target-exclusive --target-action=promote'}}
     next: {success: serves, failure: escalated, unknown: escalated}
   - id: serves
-    type: check
-    title: Does exactly one member serve as primary?
+    use: check_one_primary
     text: The output names the primary. By hand, the output is f.
-    phase: recovery
-    seconds: 60
-    task: {module: cluster_info, host: observers, variables: {primary_within: 30, counted: [no_primary, two_primaries]}}
     command:
       - {host: $PRIMARY, run: "sudo -u postgres psql -XAtc 'SELECT pg_is_in_recovery()' | grep -x f"}
     next: {success: right, failure: escalated, unknown: escalated}
@@ -245,35 +216,9 @@ steps:
       - {when: "no, the time was wrong", next: again}
     next: {unknown: escalated}
   - id: standbys
-    type: action
-    title: Rebuild the standbys
-    text: The playbook restore has done this already, and rejoin then changes nothing.
-    phase: aftercare
+    use: rebuild_standbys
     seconds: 3600
-    destructive: reversible
-    approvals: 1
     irreversible: The standbys' old data are replaced. The primary keeps its own old data until the next step.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - host: $OTHERS
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --delta --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $OTHERS
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $OTHERS
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $OTHERS
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$PRIMARY,$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
     next: {success: commit, failure: escalated, unknown: escalated}
   - id: commit
     type: action
@@ -289,15 +234,7 @@ steps:
       - {host: members, run: sudo rm --recursive --force $DATA.kept-*}
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
-    type: check
-    title: Can the cluster be recovered again right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
-    command:
-      - host: observers
-        run: curl --silent --show-error --fail --fail-early --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/readyz"
-      - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
+    use: check_recoverable
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: done, type: end, title: "The data are correct, and the cluster can be recovered", verdict: passed}
   - {id: again, type: end, title: Start this runbook again with another target, verdict: failed}

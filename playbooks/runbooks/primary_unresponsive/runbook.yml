@@ -66,16 +66,8 @@ parameters:
   LAST: The position of the last record in that segment. Step 6 sets it.
 steps:
   - id: look
-    type: check
+    use: find_primary
     title: Is there a primary that accepts writes?
-    text: This check passes only if a member is a healthy primary.
-    phase: response
-    seconds: 60
-    evidence: [what each member is and how far it has WAL, what can be restored]
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: before.json}}
-    command:
-      - host: observers
-        run: curl --silent --include --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/primary" | grep '^HTTP/1.1 200'
     next: {success: steady, failure: keep, unknown: keep}
   - id: keep
     type: check
@@ -92,22 +84,7 @@ steps:
           sudo journalctl --since -1h --dmesg
     next: {success: plan, failure: plan, unknown: plan}
   - id: plan
-    type: check
-    title: Which member would be promoted, and what proves the fence?
-    text: >-
-      By hand, set CANDIDATE to the standby with the highest timeline. If there are several, prefer the lost primary's region, then the one with
-      the most WAL. With the protection async, look only at the WAL, because any standby may have the newest rows. Never promote a standby
-      whose replay is paused.
-    phase: investigation
-    seconds: 120
-    task: {playbook: failover, check: true, variables: {resilience_cluster: $CLUSTER}}
-    command:
-      - host: $OTHERS
-        run: >-
-          sudo -u postgres psql --command
-          "SELECT left(max(name), 8) AS timeline, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS wal,
-          pg_last_xact_replay_timestamp() AS newest_transaction, pg_is_in_recovery() AS standby,
-          CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}'"
+    use: plan_failover
     next: {success: agree, failure: agree, unknown: agree}
   - id: agree
     type: decision
@@ -133,103 +110,13 @@ steps:
     rollback: Switch it on again once another member is primary, and make it a standby with the playbook rejoin.
     next: {success: failover, failure: escalated, unknown: escalated}
   - id: failover
-    type: action
-    title: Fence the old primary and fail over to the best standby
-    text: >-
-      If another member is primary already, the run says so and promotes no member. Then continue with the next step.
-      By hand, the standby first gets the WAL that only pg_receivewal has, and is promoted after it has replayed this WAL. Stop
-      if a command fails. If the cluster does not run pg_receivewal, run only SELECT pg_promote() and CHECKPOINT in psql on the standby.
-    phase: recovery
-    seconds: 900
-    destructive: reversible
-    approvals: 1
-    rollback: Make the old primary a standby with the playbook rejoin, then move the primary back with the playbook switchover.
-    task: {playbook: failover, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - host: repositories
-        run: |
-          # Put the newest WAL of pg_receivewal into repository 1.
-          sudo -u postgres sh -c "cd /var/lib/fraiseql-resilience/received-wal/$STANZA && ls | grep -E '^[0-9A-F]{24}' | tail -n 64 |
-            tar --create --files-from - --file \$(sed --quiet 's/^repo1-path=//p' /etc/pgbackrest.conf)/received.tar"
-      - host: $CANDIDATE
-        run: |
-          # Fetch it.
-          sudo rm --recursive --force /var/lib/fraiseql-resilience/received-wal/new
-          sudo -u postgres mkdir /var/lib/fraiseql-resilience/received-wal/new
-          sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --raw repo-get received.tar |
-            sudo -u postgres tar --extract --transform 's/.partial$//' --directory /var/lib/fraiseql-resilience/received-wal/new
-      - host: repositories
-        run: sudo -u postgres sh -c "rm \$(sed --quiet 's/^repo1-path=//p' /etc/pgbackrest.conf)/received.tar"
-      - host: $CANDIDATE
-        run: |
-          # Find its last record. The newest segment may not have a complete one yet.
-          for SEGMENT in $(sudo ls /var/lib/fraiseql-resilience/received-wal/new | tail -n 2 | tac); do
-            LAST=$(sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump /var/lib/fraiseql-resilience/received-wal/new/$SEGMENT 2>/dev/null |
-              grep -oP 'lsn: \K[^,]+' | tail -n 1)
-            [ -z "$LAST" ] || break
-          done
-          # Use this WAL if the standby does not have that record.
-          sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump --start=${LAST:?} --limit=1 $DATA/pg_wal/$SEGMENT ||
-            sudo -u postgres sh -c 'mv /var/lib/fraiseql-resilience/received-wal/new/* /var/lib/fraiseql-resilience/received-wal'
-          # Promote the standby as soon as it has replayed that record.
-          timeout 600 sh -c "until sudo -u postgres psql -XAtc \"SELECT pg_promote() WHERE pg_last_wal_replay_lsn() > '$LAST'\" | grep -x t; do sleep 1; done"
-      - {host: $CANDIDATE, run: sudo -u postgres psql --command CHECKPOINT}
+    use: fail_over
     next: {success: serves, failure: serves, unknown: escalated}
   - id: switchover
-    type: action
-    title: Switch over while clients wait
-    text: >-
-      By hand, the first two blocks prepare both members for five minutes. The third one holds the clients, and the members do the rest within
-      seconds. If a block fails, stop. If the old primary still accepts writes, run sudo systemctl stop resilience-promotion on the standby.
-      Otherwise, the standby promotes itself if the old primary stops or restarts within ten minutes. If the third block failed, journalctl
-      --unit resilience-hold says why.
-    phase: recovery
-    seconds: 300
-    destructive: reversible
-    approvals: 1
-    rollback: Move it back with the playbook switchover.
-    task: {playbook: switchover, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - host: $PRIMARY
-        run: |
-          # Cancel an earlier try.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo systemd-run --unit=resilience-demotion --collect --uid=postgres --property=RuntimeDirectory=resilience-demotion \
-            --property=ExecStopPost="+/bin/sh -c 'test ! -e /run/resilience-demotion/way-back || systemctl restart postgresql@$VERSION-$INSTANCE'" \
-            /usr/local/lib/fraiseql-resilience/stop_when_drained.py --candidate=$CANDIDATE --token=by-hand --deadline=300
-      - host: $CANDIDATE
-        run: |
-          # Cancel an earlier try. Its report would be taken for a new one.
-          sudo systemctl stop resilience-promotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/promotion.json
-          sudo systemd-run --unit=resilience-promotion --collect --uid=postgres --property=RuntimeDirectory=resilience-promotion \
-            /usr/local/lib/fraiseql-resilience/promote_when_shut_down.py --token=by-hand --deadline=600
-          timeout 20 sh -c 'until sudo grep --quiet "state\": \"armed" /var/lib/fraiseql-resilience/promotion.json; do sleep 1; done'
-      - host: $GATEWAY
-        run: >-
-          sudo systemd-run --unit=resilience-hold --collect --wait
-          --property=ExecStopPost='/usr/local/lib/fraiseql-resilience/hold_clients.py --resume --token=by-hand'
-          /usr/local/lib/fraiseql-resilience/hold_clients.py --old-primary=$PRIMARY --token=by-hand
-      - host: $PRIMARY
-        run: |
-          # This waits for the end of the switchover.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/demotion.json
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-          # Slots of its time as primary would keep WAL for ever.
-          sudo -u postgres psql --command "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)
-          FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"
+    use: switch_over
     next: {success: serves, failure: escalated, unknown: escalated}
   - id: serves
-    type: check
-    title: Does exactly one member serve as primary?
-    text: The output names the primary. By hand, the output is 1.
-    phase: recovery
-    seconds: 60
-    task: {module: cluster_info, host: observers, variables: {primary_within: 30, counted: [no_primary, two_primaries]}}
-    command:
-      - host: observers
-        run: curl --silent --include --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/primary" | grep --count '^HTTP/1.1 200' | grep -x 1
+    use: check_one_primary
     next: {success: mended, failure: escalated, unknown: escalated}
   - id: mended
     type: manual
@@ -240,54 +127,11 @@ steps:
     destructive: none
     next: {success: rejoin, failure: escalated, unknown: escalated}
   - id: rejoin
-    type: action
-    title: Rejoin the member
-    text: >-
-      By hand, the old data stay beside the new data, in a directory whose name ends with .kept- and the time, because they
-      may hold rows that no other member has. Check with df that there is space for both. If the second command fails, PostgreSQL runs on
-      this host and is no standby: stop, because it may be the new primary.
-    phase: aftercare
-    seconds: 1800
-    destructive: reversible
-    approvals: 1
-    rollback: Rows that only one member had are kept on its host, in /var/lib/fraiseql-resilience/diverged.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $PRIMARY, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
-      - {host: $PRIMARY, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
-      - host: $PRIMARY
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $PRIMARY
-        run: |
-          sudo rm --force /var/lib/fraiseql-resilience/fenced
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $PRIMARY
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $PRIMARY
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+    use: rejoin
+    with: {MEMBER: $PRIMARY, SLOTS: $OTHERS}
     next: {success: whole, failure: whole, unknown: whole}
   - id: whole
-    type: check
-    title: Can the cluster be recovered again right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
-    command:
-      - host: observers
-        run: curl --silent --show-error --fail --fail-early --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/readyz"
-      - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
+    use: check_recoverable
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: steady, type: end, title: There is a healthy primary; find out why the alert fired, verdict: unknown}
   - {id: done, type: end, title: The service and its redundancy are back, verdict: passed}

@@ -213,65 +213,16 @@ steps:
           sudo -u postgres chmod 700 $DATA &&
           sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 "--repo-target-time=$BEFORE" --type=time "--target=$TARGET" \
             --target-action=promote restore
-      - host: $PRIMARY
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start --no-block postgresql@$VERSION-$INSTANCE.service
-          # Wait for the end of the recovery. If PostgreSQL stops before that, its log says why.
-          timeout 2400 sh -c "until sudo -u postgres psql -XAtc 'SELECT pg_is_in_recovery()' | grep -qx f; do
-            sleep 1; ! systemctl is-failed --quiet postgresql@$VERSION-$INSTANCE.service || exit 1; done"
-      - host: $PRIMARY
-        run: |
-          # These settings would keep the member from following another one later.
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-          sudo -u postgres psql --command 'SELECT pg_reload_conf()'
-      - host: $PRIMARY
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
+      - use: recover
     next: {success: standbys, failure: escalated, unknown: escalated}
   - id: standbys
-    type: action
-    title: Rebuild the standbys
-    text: The playbook restore has done this already, and rejoin then changes nothing.
-    phase: aftercare
+    use: rebuild_standbys
     seconds: 3600
-    destructive: reversible
-    approvals: 1
     irreversible: The standbys' old data are replaced. The primary keeps its own old data.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - host: $OTHERS
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --delta --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $OTHERS
-        run: |
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $OTHERS
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $OTHERS
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$PRIMARY,$OTHERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
-    type: check
+    use: check_recoverable
     title: Can the cluster be recovered right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
-    command:
-      - host: observers
-        run: curl --silent --show-error --fail --fail-early --max-time 3 "http://{$PRIMARY,$OTHERS}:8008/readyz"
-      - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: done, type: end, title: "Backups are complete, and the stolen key no longer works", verdict: passed}
   - {id: escalated, type: end, title: Escalate to the next contact; do not delete anything in the bucket by hand, verdict: failed}

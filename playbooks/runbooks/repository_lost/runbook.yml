@@ -125,11 +125,7 @@ steps:
     destructive: none
     task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
     command:
-      - host: repositories
-        run: |
-          sudo install --directory --owner postgres --group postgres --mode 750 /var/lib/pgbackrest /var/lib/fraiseql-resilience/received-wal/$STANZA
-          sudo systemctl start pgbackrest.service resilience-receivewal.service
-          timeout 60 sh -c "until sudo -u postgres pgbackrest --stanza=$STANZA stanza-create; do sleep 1; done"
+      - use: create_repository
     next: {success: rejoin, failure: escalated, unknown: escalated}
   - id: rejoin
     type: action
@@ -171,21 +167,12 @@ steps:
     destructive: none
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_repo: 1}}
     command:
-      - host: $STANDBY
-        run: |
-          # List what the cluster contains now, so that the restored copy can be compared with it.
-          sed --regexp-extended 's/"(fresh|stagger)_seconds": [0-9]+/"\1_seconds": 0/' /etc/fraiseql-resilience/content.json |
-          sudo -u postgres tee /tmp/content.json >/dev/null
-          sudo -u postgres /usr/local/lib/fraiseql-resilience/content /tmp/content.json /etc/fraiseql-resilience/member.json
-      - {host: $PRIMARY, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
+      - use: list_content
       - {host: repositories, run: sudo systemctl start resilience-verify@standard-1.service}
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
-    type: check
+    use: check_recoverable
     title: Can the cluster be recovered right now?
-    phase: aftercare
-    seconds: 120
-    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
     command:
       - {host: repositories, run: "sudo -u postgres pgbackrest --stanza=$STANZA info | grep 'status: ok'"}
     next: {success: done, failure: escalated, unknown: escalated}

@@ -163,76 +163,20 @@ steps:
     rollback: The playbook switchover moves the primary back. Rows that one member alone had stay on its host, in /var/lib/fraiseql-resilience/diverged.
     task: {playbook: respond, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
-      - host: $PRIMARY
-        run: |
-          # Cancel an earlier try.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo systemd-run --unit=resilience-demotion --collect --uid=postgres --property=RuntimeDirectory=resilience-demotion \
-            --property=ExecStopPost="+/bin/sh -c 'test ! -e /run/resilience-demotion/way-back || systemctl restart postgresql@$VERSION-$INSTANCE'" \
-            /usr/local/lib/fraiseql-resilience/stop_when_drained.py --candidate=$CANDIDATE --token=by-hand --deadline=300
-      - host: $CANDIDATE
-        run: |
-          # Cancel an earlier try. Its report would be taken for a new one.
-          sudo systemctl stop resilience-promotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/promotion.json
-          sudo systemd-run --unit=resilience-promotion --collect --uid=postgres --property=RuntimeDirectory=resilience-promotion \
-            /usr/local/lib/fraiseql-resilience/promote_when_shut_down.py --token=by-hand --deadline=600
-          timeout 20 sh -c 'until sudo grep --quiet "state\": \"armed" /var/lib/fraiseql-resilience/promotion.json; do sleep 1; done'
-      - host: $GATEWAY
-        run: >-
-          sudo systemd-run --unit=resilience-hold --collect --wait
-          --property=ExecStopPost='/usr/local/lib/fraiseql-resilience/hold_clients.py --resume --token=by-hand'
-          /usr/local/lib/fraiseql-resilience/hold_clients.py --old-primary=$PRIMARY --token=by-hand
+      - use: begin_switchover
       - {host: $CANDIDATE, run: sudo -u postgres pgbackrest --stanza=$STANZA check}
-      - host: $PRIMARY
-        run: |
-          # This waits for the end of the switchover.
-          sudo systemctl stop resilience-demotion 2>/dev/null
-          sudo rm --force /var/lib/fraiseql-resilience/demotion.json
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-          # Slots of its time as primary would keep WAL for ever.
-          sudo -u postgres psql --command "SELECT pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)
-          FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL"
+      - use: end_switchover
     next: {success: follow, failure: escalated, unknown: escalated}
   - id: follow
-    type: action
+    use: rejoin
+    with: {MEMBER: $FENCED, SLOTS: $MEMBERS}
     title: Let the member that gave way follow
     text: >-
       With Ansible, the step before has done this already, and nothing changes.
       By hand, the old data stay beside the new data, in a directory whose name ends with .kept- and the time, because they
       may hold rows that no other member has. Check with df that there is space for both. If the second command fails, PostgreSQL runs on
       this host and is no standby: stop, because it may be the new primary.
-    phase: aftercare
-    seconds: 1800
-    destructive: reversible
-    approvals: 1
     rollback: Rows that one member alone had stay on its host, in /var/lib/fraiseql-resilience/diverged.
-    task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    command:
-      - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $FENCED, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
-      - {host: $FENCED, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
-      - host: $FENCED
-        run: |
-          cd / &&
-          sudo mkdir --parents $DATA &&
-          sudo mv --no-target-directory $DATA $DATA.kept-$(date --utc +%Y%m%dT%H%M%SZ) &&
-          sudo mkdir --parents $DATA && sudo chown --no-dereference postgres: $DATA &&
-          sudo -u postgres chmod 700 $DATA &&
-          sudo -u postgres pgbackrest --stanza=$STANZA --type=standby --target-timeline=current restore &&
-          sudo -u postgres sed --in-place '/^restore_command/d; /^recovery_target/d' $DATA/postgresql.auto.conf
-      - host: $FENCED
-        run: |
-          sudo rm --force /var/lib/fraiseql-resilience/fenced
-          sudo systemctl unmask postgresql@$VERSION-$INSTANCE.service
-          sudo systemctl start postgresql@$VERSION-$INSTANCE.service
-      - host: $FENCED
-        run: timeout 600 sh -c "until sudo -u postgres psql -XAtc 'SELECT status FROM pg_stat_wal_receiver' | grep -qx streaming; do sleep 1; done"
-      - host: $FENCED
-        run: >-
-          sudo -u postgres psql -XAtc "SELECT pg_create_physical_replication_slot(slot)
-          FROM regexp_split_to_table(regexp_replace(lower('$MEMBERS'), '[^a-z0-9_,]', '_', 'g'), ',') AS slot
-          WHERE slot <> current_setting('primary_slot_name') AND slot NOT IN (SELECT slot_name FROM pg_replication_slots)"
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
     type: check

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ast
+import functools
 import json
 import re
 import typing as t
@@ -32,6 +33,9 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks impor
 
 #: The runbooks of this collection.
 RUNBOOKS = TOP / "playbooks" / "runbooks"
+#: The steps and commands that any runbook can name in ``use``.
+SHARED = RUNBOOKS / "steps.yml"
+_PARAMETER = re.compile(r"\$([A-Z][A-Z0-9_]*)")
 #: Text in a playbook that asks for an approval. Every operation begins with these tasks.
 _ASKS = re.compile(r"(?:plays|tasks)/begin\.yml|fraiseql\.resilience\.approval:")
 _VARIABLE = re.compile(r"\bresilience_[a-z0-9_]+\b")
@@ -67,7 +71,7 @@ def schema() -> Schema:
 def sources(directory: Path = RUNBOOKS) -> list[Source]:
     """The ``runbook.yml`` of each folder, by name.
 
-    :raises InputError: there is no runbook, or one is not valid YAML.
+    :raises InputError: there is no runbook, or ``source`` refuses one.
     """
     return [source(directory, name) for name in folders(directory)]
 
@@ -95,9 +99,9 @@ def folders(directory: Path = RUNBOOKS) -> list[str]:
 
 
 def source(directory: Path, folder: str) -> Source:
-    """The runbook in a folder.
+    """The runbook in a folder, with the shared steps and commands that it uses.
 
-    :raises InputError: its ``runbook.yml`` is not valid YAML.
+    :raises InputError: its ``runbook.yml`` is not valid YAML, or has a wrong ``use`` or ``with``.
     """
     return Source(folder, _document(directory / folder / "runbook.yml"), _beside(directory / folder))
 
@@ -121,11 +125,53 @@ def _beside(folder: Path) -> Beside:
 
 def _document(path: Path) -> t.Any:
     try:
-        return loaded(path.read_text(encoding="utf-8"))
+        document = loaded(path.read_text(encoding="utf-8"))
     except (yaml.YAMLError, UnicodeDecodeError) as error:
         raise InputError(
             f"the runbook is not valid YAML: {error}", given=str(path), next_step="correct the file"
         ) from error
+    return _resolved(document, "steps", path)
+
+
+@functools.cache
+def _shared() -> dict[str, dict[str, t.Any]]:
+    return t.cast("dict[str, dict[str, t.Any]]", loaded(SHARED.read_text(encoding="utf-8")))
+
+
+def _resolved(part: t.Any, key: str, path: Path) -> t.Any:
+    """A runbook with its ``steps`` written out, or a step with its ``command``. Other errors are for the schema."""
+    if not isinstance(part, dict) or not isinstance(part.get(key), list):
+        return part
+    items = []
+    for item in part[key]:
+        if not isinstance(item, dict) or "use" not in item:
+            items.append(_resolved(item, "command", path))
+        else:
+            fields = _resolved({name: item[name] for name in item if name not in ("use", "with")}, "command", path)
+            items += [one | fields for one in _used(item, key, path)]
+    return part | {key: items}
+
+
+def _used(item: dict[str, t.Any], key: str, path: Path) -> t.Any:
+    """The steps or commands that ``use`` names, as a list, with the values of ``with`` in place of parameters."""
+    name, values, shared = str(item["use"]), item.get("with", {}), _shared()[key]
+    if name not in shared:
+        raise InputError(
+            f"the runbook uses {name}, which {SHARED.name} does not have under {key}",
+            given=str(path),
+            possible=", ".join(sorted(shared)),
+            next_step="correct 'use' in the runbook",
+        )
+    text = json.dumps(_resolved({key: [shared[name]] if key == "steps" else shared[name]}, key, SHARED)[key])
+    parameters = set(_PARAMETER.findall(text))
+    if not isinstance(values, dict) or not parameters.issuperset(values):
+        raise InputError(
+            f"the runbook uses {name} with {values}, but 'with' can only replace parameters of {name}",
+            given=str(path),
+            possible=", ".join(sorted(parameters)),
+            next_step="correct 'with' in the runbook",
+        )
+    return json.loads(_PARAMETER.sub(lambda found: json.dumps(str(values.get(found[1], found[0])))[1:-1], text))
 
 
 def known_to_run(of: Iterable[Source], books: Iterable[Runbook]) -> Known:

@@ -18,6 +18,7 @@ from local_play import played
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.mistake_rules import demand_correct
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import PLAYBOOKS, TOP, declared
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
 DECLARED = declared()
 VAULT = "!vault |\n  $ANSIBLE_VAULT;1.1;AES256\n  3030\n"
@@ -188,8 +189,8 @@ def test_the_commands_of_the_pages_and_the_steps_of_the_runbooks_are_accepted() 
     names = [(name, dict.fromkeys(re.findall(r'\b(resilience_\w+)(?==|":)', rest), "")) for name, rest in typed]
     steps = [
         step["task"]
-        for path in PLAYBOOKS.glob("runbooks/*/runbook.yml")
-        for step in yaml.safe_load(TEXTS[path])["steps"]
+        for source in catalogue.sources()
+        for step in source.document["steps"]
         if "playbook" in step.get("task", ())
     ]
     names += [("runbook", dict.fromkeys(task.get("variables", ()), "")) for task in steps]

@@ -15,7 +15,6 @@ import time
 import typing as t
 
 import pytest
-import yaml
 from real_cluster import REASON, STANZA, TOP, Cluster, become, real_cluster
 
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
@@ -44,8 +43,7 @@ CONFIRMED = (
 
 
 def steps(book: str) -> dict[str, dict[str, t.Any]]:
-    text = (catalogue.RUNBOOKS / book / "runbook.yml").read_text(encoding="utf-8")
-    return {step["id"]: step for step in yaml.safe_load(text)["steps"]}
+    return {step["id"]: step for step in catalogue.source(catalogue.RUNBOOKS, book).document["steps"]}
 
 
 class Typed:

@@ -207,7 +207,7 @@ def test_records_of_a_repository_host_are_found_by_the_stanzas_name() -> None:
     there = {str(path) for path in (kept.catalogue, kept.verifications, kept.forecasts, kept.forecast)}
     named = {
         path
-        for book in catalogue.RUNBOOKS.glob("*/runbook.yml")
+        for book in (catalogue.SHARED, *catalogue.RUNBOOKS.glob("*/runbook.yml"))
         for path in re.findall(
             rf"{records.ROOT}/(?:backups|verifications|forecasts)/\S+", book.read_text(encoding="utf-8")
         )
@@ -602,7 +602,7 @@ def real_psql(cluster: real.Cluster) -> str:
 
 def test_manual_commands_write_no_file_with_the_umask_of_the_login() -> None:
     """With the umask 077, the user postgres could not read such a file."""
-    for path in catalogue.RUNBOOKS.glob("*/runbook.yml"):
+    for path in (catalogue.SHARED, *catalogue.RUNBOOKS.glob("*/runbook.yml")):
         assert not re.search(r"> ?/tmp/", path.read_text(encoding="utf-8")), path
 
 

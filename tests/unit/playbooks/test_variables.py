@@ -16,7 +16,11 @@ import yaml
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 #: The data of a runbook and the declared inputs contain no tasks.
-FILES = sorted(path for path in PLAYBOOKS.rglob("*.yml") if path.name != "runbook.yml" and path.suffixes == [".yml"])
+FILES = sorted(
+    path
+    for path in PLAYBOOKS.rglob("*.yml")
+    if path.name not in ("runbook.yml", "steps.yml") and path.suffixes == [".yml"]
+)
 INCLUDES = ("ansible.builtin.include_tasks", "ansible.builtin.import_tasks")
 #: Keys of a task or a play that contain other tasks.
 BELOW = ("pre_tasks", "tasks", "post_tasks", "block", "rescue", "always")

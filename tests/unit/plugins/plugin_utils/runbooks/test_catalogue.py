@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+import typing as t
 from datetime import date
 from pathlib import Path
 
@@ -25,14 +26,6 @@ DRILLED = {
     "backup_corrupt", "cross_region_restore", "data_loss", "primary_crash", "primary_host_lost",
     "primary_unresponsive", "ransomware", "region_lost", "repository_lost",
 }  # fmt: skip
-
-#: Each is a part of a command that several runbooks have.
-COMMON = (
-    "pg_ls_waldir", "tar --create", "SELECT pg_promote() WHERE", "$STANZA --type=standby",
-    "--delta --type=standby", "pg_create_physical_replication_slot(slot)", "systemctl is-failed",
-    "promote_when_shut_down.py", "hold_clients.py", "touch /var/lib/fraiseql-resilience/lost-repository-1",
-    "repo-ls --recurse",
-)  # fmt: skip
 
 
 def test_the_collections_runbooks_are_valid() -> None:
@@ -59,15 +52,6 @@ def test_pages_mention_the_ports_paths_and_users_in_their_commands() -> None:
     }.items():
         typed = {folder: text for folder, text in pages.items() if word in text}
         assert typed and [folder for folder, text in typed.items() if f"({variable}" not in text] == []
-
-
-@pytest.mark.parametrize("part", COMMON)
-def test_runbooks_with_the_same_command_have_the_same_text(part: str) -> None:
-    """A repair in one runbook must not be forgotten in the others. Only the members differ."""
-    steps = [step for source in SOURCES for step in source.document["steps"]]
-    texts = [command["run"] for step in steps for command in step.get("command", ()) if part in command["run"]]
-    assert len(texts) > 1
-    assert len({re.sub(r"lower\('.*?'\)|--old-primary=\S+", "", text) for text in texts}) == 1
 
 
 def test_a_standby_waits_longer_than_the_primary_that_it_replaces() -> None:
@@ -182,3 +166,47 @@ def test_a_folder_without_runbooks_and_invalid_yaml_are_refused(tmp_path: Path) 
     (tmp_path / "broken" / "runbook.yml").write_text("a: [1")
     with pytest.raises(InputError, match="the runbook is not valid YAML"):
         catalogue.sources(tmp_path)
+
+
+def written_out(directory: Path, step: str) -> t.Any:
+    """Return this step of a site's own runbook, as its readers get it."""
+    (directory / "mine").mkdir(exist_ok=True)
+    (directory / "mine" / "runbook.yml").write_text(f"steps: [{step}]")
+    [found] = catalogue.source(directory, "mine").document["steps"]
+    return found
+
+
+def test_a_step_gets_the_fields_of_a_shared_step_that_it_does_not_have(tmp_path: Path) -> None:
+    shared = written_out(tmp_path, "{use: switch_over}")
+    assert shared["type"] == "action" and "use" not in shared
+    assert written_out(tmp_path, "{use: switch_over, id: back, seconds: 7}") == shared | {"id": "back", "seconds": 7}
+
+
+def test_with_replaces_parameters_at_once_and_only_in_the_shared_part(tmp_path: Path) -> None:
+    step = written_out(tmp_path, "{use: switch_over, with: {PRIMARY: $CANDIDATE, CANDIDATE: $PRIMARY}, text: $PRIMARY}")
+    assert [one["host"] for one in step["command"]] == ["$CANDIDATE", "$PRIMARY", "$GATEWAY", "$CANDIDATE"]
+    assert "--candidate=$PRIMARY " in step["command"][0]["run"]
+    assert step["text"] == "$PRIMARY"
+
+
+def test_shared_commands_take_the_place_of_their_name(tmp_path: Path) -> None:
+    used = """{use: restore, with: {OPTIONS: '"--target=$TIME"'}}"""
+    step = written_out(tmp_path, f"{{command: [{{run: first}}, {used}, {{run: last}}]}}")
+    first, restore, *_others, slots, last = (one["run"] for one in step["command"])
+    assert (first, last) == ("first", "last")
+    assert '"--target=$TIME"' in restore and "lower('$OTHERS')" in slots
+
+
+@pytest.mark.parametrize(
+    ("step", "message"),
+    [
+        ("{use: rejion}", "uses rejion, which steps.yml does not have under steps. .*mine/runbook.yml.* rejoin,"),
+        ("{command: [{use: rejoin}]}", "uses rejoin, which steps.yml does not have under command. .* promote,"),
+        ("{use: switch_over, with: {PRIMRY: $A}}", "PRIMRY.* only replace parameters of switch_over. .* PRIMARY,"),
+        ("{use: switch_over, with: [PRIMARY]}", "only replace parameters of switch_over"),
+    ],
+)
+def test_an_unknown_name_in_use_or_with_is_refused(tmp_path: Path, step: str, message: str) -> None:
+    with pytest.raises(InputError) as refused:
+        written_out(tmp_path, step)
+    assert re.search(message, refused.value.as_result()["msg"])
