@@ -16,8 +16,8 @@ REPEAT ?= 1
 # More options for ansible-playbook, for example: OPTIONS="-e resilience_drill_primary_fault=frozen"
 OPTIONS ?=
 # MODE=hand: run the commands on the runbook's page instead of its playbooks. Only for runbooks that have a command for each step.
-# MODE=training: inject a fault that TRAINEE does not know. OPTIONS="-e resilience_training_state=ended" ends the training after the
-# repair, and OPTIONS="-e resilience_training_state=given_up" ends it without one.
+# MODE=training: inject a fault that TRAINEE does not know. OPTIONS="-e resilience_training_mode=ended" ends the training after the
+# repair, and OPTIONS="-e resilience_training_mode=given_up" ends it without one.
 MODE ?=
 TRAINEE ?= $(USER)
 INVENTORY = $(RESILIENCE_LAB)/inventory.yml
@@ -46,7 +46,7 @@ drill:
 	@echo "There is no MODE=$(MODE). Possible: MODE=training, MODE=hand, or none. Nothing was changed." >&2; exit 2
 else
 drill: $(VENV)/.playbooks ## Run three drills, and show one table of results. SCENARIO=region_lost: one drill; SCENARIO=disasters: nine; SCENARIO=all: each runbook
-	@$(SERIES) --repeat $(REPEAT) $(SCENARIO) -- $(PLAYBOOK) $(ON_CLUSTER) -- $(if $(MODE),-e resilience_drill_way=$(MODE)) $(OPTIONS)
+	@$(SERIES) --repeat $(REPEAT) $(SCENARIO) -- $(PLAYBOOK) $(ON_CLUSTER) -- $(if $(MODE),-e resilience_drill_mode=$(MODE)) $(OPTIONS)
 endif
 
 $(PROTECTED): | $(VENV)/.playbooks

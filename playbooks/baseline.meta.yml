@@ -7,7 +7,8 @@ argument_specs:
     short_description: *purpose
     examples: |
       ansible-playbook fraiseql.resilience.baseline -e resilience_cluster=orders -e resilience_confirm=orders
-      … -e resilience_rebase=true         replace the old baseline, after the service was made faster or slower on purpose
+      … -e resilience_baseline_mode=replace
+                                          replace the old baseline, after the service was made faster or slower on purpose
       … -e resilience_baseline_weeks=2
       … -e '{"resilience_incidents": [{"begin_utc": "2026-11-26T18:00:00Z", "end_utc": "2026-11-26T18:20:00Z"}]}'
                                           instead of the times in which observers saw transactions fail
@@ -17,10 +18,11 @@ argument_specs:
       resilience_confirm:
         description: The name of the cluster again. Not needed with `--check`.
         type: str
-      resilience_rebase:
-        description: Whether to replace the old baseline, after the service was made faster or slower on purpose.
-        type: bool
-        default: false
+      resilience_baseline_mode:
+        description: Whether to keep an existing baseline, or to replace it after the service was made faster or slower on purpose.
+        type: str
+        choices: [keep, replace]
+        default: keep
       resilience_baseline_weeks:
         description: Age in weeks of the oldest samples that count. More than 4 needs `resilience_incidents`.
         type: int

@@ -67,5 +67,5 @@
         weeks: "{{ resilience_baseline_weeks | default(4) }}"
         least_hours: "{{ resilience_baseline_least_hours | default(24) }}"
         least_samples: "{{ resilience_baseline_least_samples | default(1000) }}"
-        rebase: "{{ resilience_rebase | default(false) }}"
+        rebase: "{{ resilience_baseline_mode | default('keep') == 'replace' }}"
         masked: "{{ resilience_incidents | default(recorded | fraiseql.resilience.incidents) }}"

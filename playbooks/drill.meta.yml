@@ -17,7 +17,7 @@ argument_specs:
         type: str
         required: true
         context: {question: Scenario}
-      resilience_drill_way:
+      resilience_drill_mode:
         description: Whether the recovery runs the playbooks, or the runbook's commands for a shell.
         type: str
         choices: [ansible, hand]

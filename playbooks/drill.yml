@@ -10,4 +10,4 @@
     own: [planned_switchover, primary_crash, primary_unresponsive, primary_host_lost, members_lost, region_lost,
           cross_region_restore, data_loss, backup_corrupt, repository_lost, ransomware, incident]
     respond: "{{ playbook_dir }}/runbooks/{{ asked }}/respond.yml"
-    by_hand: "{{ resilience_drill_way | default('') == 'hand' and (playbook_dir ~ '/runbooks/' ~ asked ~ '/inject.yml') is exists }}"
+    by_hand: "{{ resilience_drill_mode | default('') == 'hand' and (playbook_dir ~ '/runbooks/' ~ asked ~ '/inject.yml') is exists }}"

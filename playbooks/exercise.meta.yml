@@ -7,15 +7,15 @@ argument_specs:
     short_description: *purpose
     examples: |
       ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due
-      … -e resilience_exercise=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
-      … -e resilience_exercise=communication                                         # a real message to each contact
+      … -e resilience_exercise_mode=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
+      … -e resilience_exercise_mode=communication                                         # a real message to each contact
     includes: [known_cluster]
     options:
       resilience_continuity_file:
         description: The plan. By default `continuity.yml` beside the inventory.
         type: path
         context: {setting: true}
-      resilience_exercise:
+      resilience_exercise_mode:
         description: "What to do: show what is due, prepare or record a tabletop exercise, or send a message to each contact."
         type: str
         choices: [review, tabletop, communication]

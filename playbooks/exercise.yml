@@ -7,14 +7,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    exercise: "{{ resilience_exercise | default('review') }}"
+    exercise: "{{ resilience_exercise_mode | default('review') }}"
   tasks:
-    - name: Check that the exercise exists
-      fraiseql.resilience.require:
-        that: exercise in ['review', 'tabletop', 'communication']
-        message: "The exercise {{ exercise }} does not exist. Possible: review, tabletop, communication"
-        kind: input
-        next_step: correct resilience_exercise
-
     - name: Run the tasks of the exercise
       ansible.builtin.include_tasks: "tasks/continuity/exercise_{{ exercise }}.yml"

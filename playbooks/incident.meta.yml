@@ -8,13 +8,13 @@ argument_specs:
     short_description: *purpose
     examples: |
       ansible-playbook fraiseql.resilience.incident -e resilience_cluster=orders                          # the open incidents
-      … -e resilience_incident_state=opened -e resilience_severity=sev1 -e '{"resilience_incident_summary": "no order can be saved"}'
-      … -e resilience_incident_state=noted -e '{"resilience_incident_note": "restarted PgBouncer"}'
-      … -e resilience_incident_state=closed
-      … -e resilience_incident_state=test         # send a message marked TEST to every receiver of alerts
+      … -e resilience_incident_mode=opened -e resilience_severity=sev1 -e '{"resilience_incident_summary": "no order can be saved"}'
+      … -e resilience_incident_mode=noted -e '{"resilience_incident_note": "restarted PgBouncer"}'
+      … -e resilience_incident_mode=closed
+      … -e resilience_incident_mode=test         # send a message marked TEST to every receiver of alerts
     includes: [known_cluster]
     options:
-      resilience_incident_state:
+      resilience_incident_mode:
         description: What to do. `test` sends a message marked TEST to every receiver of alerts.
         type: str
         choices: [shown, opened, noted, closed, test]

@@ -24,7 +24,7 @@ argument_specs:
       resilience_restore_repo:
         description: Number of the repository to read. By default the playbook chooses.
         type: int
-      resilience_copy_state:
+      resilience_restore_copy_mode:
         description: Whether to start the copy, or to remove it now.
         type: str
         choices: [started, absent]

@@ -10,7 +10,7 @@
   gather_facts: false
   vars:
     allowed: "{{ groups['resilience_members_' ~ resilience_cluster] | difference(groups['resilience_repositories_' ~ resilience_cluster]) | sort }}"
-    state: "{{ resilience_copy_state | default('started', true) }}"
+    state: "{{ resilience_restore_copy_mode | default('started', true) }}"
     time: "{{ resilience_restore_time | default('', true) | string }}"
   tasks:
     - name: Require a host for the copy
@@ -25,9 +25,9 @@
       fraiseql.resilience.require:
         that: state == 'absent' or (state == 'started' and time | length > 0)
         kind: input
-        message: A new copy needs resilience_restore_time. To remove a copy, set resilience_copy_state=absent
+        message: A new copy needs resilience_restore_time. To remove a copy, set resilience_restore_copy_mode=absent
         next_variables:
-          resilience_copy_state: null
+          resilience_restore_copy_mode: null
           resilience_restore_time: "{{ time | default('<time with offset from UTC>', true) }}"
 
     - name: End the copy and remove its files

@@ -9,8 +9,8 @@ argument_specs:
     examples: |
       ansible-playbook fraiseql.resilience.runbook                                                  # the list
       ansible-playbook fraiseql.resilience.runbook -e resilience_runbook=replay_paused              # what it says
-      … -e resilience_runbook_state=checked -e resilience_runbook=replay_paused -e resilience_cluster=orders    # nothing is changed
-      … -e resilience_runbook_state=run -e resilience_runbook=replay_paused -e resilience_cluster=orders -e resilience_confirm=orders
+      … -e resilience_runbook_mode=checked -e resilience_runbook=replay_paused -e resilience_cluster=orders    # nothing is changed
+      … -e resilience_runbook_mode=run -e resilience_runbook=replay_paused -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin, backup, failback, failover, repository_audit, repository_restore, restore, restore_table, retire_repository_key,
                rotate_certificates, site, status, verify]
     options:
@@ -29,7 +29,7 @@ argument_specs:
         description: Name of the runbook, or its beginning.
         type: str
         context: {bound: false}
-      resilience_runbook_state:
+      resilience_runbook_mode:
         description: What to do. With the name of a runbook, the default is `shown`.
         type: str
         choices: [listed, shown, checked, run]
@@ -48,11 +48,10 @@ argument_specs:
         type: bool
         default: false
         context: {bound: false}
-      resilience_runbook_way:
-        description: Whether each step runs its playbook, or its commands for a shell.
-        type: str
-        choices: [ansible, hand]
-        default: ansible
+      resilience_runbook_by_hand:
+        description: Whether each step runs its commands for a shell instead of its playbook. This tests the commands.
+        type: bool
+        default: false
         context: {bound: false}
       resilience_runbook_overdue:
         description: What to do if the review of the runbook is overdue.

@@ -4,7 +4,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    given: "{{ resilience_runbook_state | default('listed') }}"
+    given: "{{ resilience_runbook_mode | default('listed') }}"
     wanted: "{{ 'shown' if given == 'listed' and resilience_runbook | default('', true) else given }}"
     # Only state=run changes hosts, so only state=run needs resilience_confirm.
     confirmation: "{{ resilience_confirm | default('') if wanted == 'run' else resilience_cluster | default('') }}"
@@ -23,7 +23,7 @@
         cluster: "{{ resilience_cluster | default(omit) }}"
         parameters: "{{ resilience_runbook_parameters | default({}) }}"
         answers: "{{ resilience_runbook_answers | default({}) }}"
-        way: "{{ resilience_runbook_way | default('ansible') }}"
+        way: "{{ 'hand' if resilience_runbook_by_hand | default(false) | bool else 'ansible' }}"
         overdue: "{{ resilience_runbook_overdue | default('warn') }}"
         anew: "{{ resilience_runbook_anew | default(false) }}"
         evidence_directory: "{{ resilience_evidence_directory | default('evidence') }}"

@@ -6,7 +6,7 @@ argument_specs:
     short_description: *purpose
     examples: |
       ansible-playbook fraiseql.resilience.training -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_trainee=anna
-      … -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_training_state=ended      # or given_up
+      … -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_training_mode=ended      # or given_up
       … --check                                                                                     # what could be drawn
     includes: [begin]
     options:
@@ -14,7 +14,7 @@ argument_specs:
         description: Name of the trainee. Needed to start.
         type: str
         context: {bound: false}
-      resilience_training_state:
+      resilience_training_mode:
         description: Whether the training starts, or how it ends.
         type: str
         choices: [started, ended, given_up]

@@ -71,7 +71,7 @@ JOBS: t.Final = (
     Job(
         "incident",
         (
-            "resilience_incident_state",
+            "resilience_incident_mode",
             "resilience_severity",
             "resilience_incident_summary",
             "resilience_incident_note",

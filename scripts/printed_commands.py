@@ -103,7 +103,7 @@ def faults(command: Printed) -> list[str]:
     found += [f"nothing reads the variable {name}" for name in command.variables if name not in known()]
     asks = "resilience_confirm" in path.read_text(encoding="utf-8")
     if asks and "--check" not in command.words and "resilience_confirm" not in command.variables:
-        reads = command.playbook == "runbook" and command.variables.get("resilience_runbook_state") != "run"
+        reads = command.playbook == "runbook" and command.variables.get("resilience_runbook_mode") != "run"
         found += [] if reads else ["it lacks resilience_confirm"]
     return found
 

@@ -150,7 +150,7 @@ controller_templates:
           question_description: What to do. test sends a message marked TEST to every receiver of alerts.
           required: false
           type: multiplechoice
-          variable: resilience_incident_state
+          variable: resilience_incident_mode
           min: 0
           max: 1024
           default: shown

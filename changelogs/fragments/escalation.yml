@@ -8,4 +8,4 @@ major_changes:
     ``monitoring_test_messages`` to ``false`` to switch this off.
 minor_changes:
   - acknowledge - new playbook that silences an alert for 30 minutes, with the module ``acknowledgement``.
-  - incident - sends the TEST messages again with ``resilience_incident_state=test``, with the module ``receiver_trial``.
+  - incident - sends the TEST messages again with ``resilience_incident_mode=test``, with the module ``receiver_trial``.

@@ -8,7 +8,7 @@ minor_changes:
     detect - print the complete command that runs the likeliest runbook, with the hosts that the runbook asks for. If there is no problem,
     say so.
   - health - repeat a check with an unknown result after 1 s, 2 s, 4 s and so on, and not only at its next turn.
-  - runbook - show the runbook in ``resilience_runbook`` even without ``resilience_runbook_state``.
+  - runbook - show the runbook in ``resilience_runbook`` even without ``resilience_runbook_mode``.
   - runbook_lint - the new rule ``test_without_fact`` refuses a decision's test that can be true although no step has found a fact.
   - training - steps that were done without the playbook ``runbook`` are "not recorded" (``steps.not_recorded`` in the record).
 bugfixes:

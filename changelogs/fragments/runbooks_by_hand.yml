@@ -1,7 +1,7 @@
 ---
 minor_changes:
   - >-
-    drill - with ``resilience_drill_way=hand``, also follow the runbooks whose procedure consists of the collection's playbooks. The lab acts
+    drill - with ``resilience_drill_mode=hand``, also follow the runbooks whose procedure consists of the collection's playbooks. The lab acts
     as the operator of the hosts: it switches hosts off, repairs them, and replaces them from machine backups.
   - runbooks - the commands by hand work with any name of the PostgreSQL cluster, and with host names that contain dots or capital letters.
 bugfixes:

@@ -26,7 +26,7 @@ bugfixes:
     detection, cluster_info - check SSH at the port that observers use (``observer_ssh_port``, also for a single member, and 22).
     ``ansible_port`` can belong to another address, behind NAT.
   - >-
-    drill - with ``resilience_drill_way=hand``, pass variable files, passwords and vault secrets of the drill on to the runbook's steps.
+    drill - with ``resilience_drill_mode=hand``, pass variable files, passwords and vault secrets of the drill on to the runbook's steps.
   - runbook archiving_fails - a foreign ``archive_command`` leads to the step that restores pgBackRest's command, not to the repositories.
   - verify - the verdict is ``unknown``, not ``failed``, if the object store refuses the access key during the restore.
 minor_changes:

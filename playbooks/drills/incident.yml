@@ -153,7 +153,7 @@
 - name: Make the second person the incident commander
   ansible.builtin.import_playbook: ../incidents/recorded.yml
   vars:
-    resilience_incident_state: noted
+    resilience_incident_mode: noted
     resilience_incident: &this "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].responded.incident }}"
     resilience_incident_drill: true
     resilience_incident_impact: Nobody can save data
@@ -195,7 +195,7 @@
 - name: Close the incident and write its review
   ansible.builtin.import_playbook: ../incidents/recorded.yml
   vars:
-    resilience_incident_state: closed
+    resilience_incident_mode: closed
     resilience_incident: *this
     resilience_requester: *leader
     resilience_incident_note: The runbook primary_crash has repaired the cluster

@@ -53,7 +53,7 @@
         detail: "{{ recognised.ranked[0].signs_for | default([]) | join('; ') | default('nothing', true) }}"
 
 - name: Run the runbook
-  ansible.builtin.import_playbook: "../runbooks/{{ 'by_hand' if resilience_drill_way | default('') == 'hand' else resilience_scenario ~ '/respond' }}.yml"
+  ansible.builtin.import_playbook: "../runbooks/{{ 'by_hand' if resilience_drill_mode | default('') == 'hand' else resilience_scenario ~ '/respond' }}.yml"
 
 - name: Check the cluster after the runbook
   ansible.builtin.import_playbook: "../runbooks/{{ resilience_scenario }}/verify.yml"

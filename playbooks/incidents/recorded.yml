@@ -26,7 +26,7 @@
   hosts: localhost
   gather_facts: false
   vars: &asked
-    state: "{{ resilience_incident_state | default('shown') }}"
+    state: "{{ resilience_incident_mode | default('shown') }}"
     keepers: >-
       {{ (groups['resilience_observers_' ~ resilience_cluster] + groups['resilience_repositories_' ~ resilience_cluster] | default([])) | unique }}
     journals: "{{ keepers | map('extract', hostvars) | selectattr('copy.journals', 'defined') | map(attribute='copy.journals') }}"
@@ -51,7 +51,7 @@
       ansible.builtin.include_tasks: ../tasks/incident_collected.yml
       vars:
         period: "{{ hostvars.localhost.collected }}"
-      when: resilience_incident_state | default('shown') == 'closed'
+      when: resilience_incident_mode | default('shown') == 'closed'
 
 - name: Record the incident
   hosts: localhost

@@ -14,7 +14,7 @@
 
     - name: Check the trainee's repair, and record when the training ended
       fraiseql.resilience.training:
-        state: "{{ resilience_training_state }}"
+        state: "{{ resilience_training_mode }}"
         cluster: "{{ resilience_cluster }}"
         evidence: "{{ resilience_evidence_directory | default('evidence') }}"
       register: training

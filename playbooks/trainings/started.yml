@@ -19,7 +19,7 @@
     # Log nothing of this task where the trainee can read it.
     - name: Inject a fault without telling the trainee which one
       fraiseql.resilience.training:
-        state: "{{ resilience_training_state | default('started') }}"
+        state: "{{ resilience_training_mode | default('started') }}"
         cluster: "{{ resilience_cluster }}"
         trainee: "{{ resilience_trainee | default(omit) }}"
         scenario: "{{ resilience_scenario | default(omit) }}"

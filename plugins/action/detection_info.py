@@ -120,7 +120,7 @@ def _next_command(
 ) -> str | None:
     if (playbook := detection_rules.next_playbook(ranked, seen)) != "runbook":
         return playbook and advice.playbook_command(playbook, {}, {**variables, "resilience_cluster": cluster})
-    given = {"resilience_runbook": ranked[0].book.id, "resilience_runbook_state": "run"}
+    given = {"resilience_runbook": ranked[0].book.id, "resilience_runbook_mode": "run"}
     # Use no quotation marks, because a display may escape them.
     hosts = ",".join(f"{name}={host}" for name, host in detection_rules.parameters(ranked[0], seen).items())
     given |= {"resilience_runbook_parameters": hosts} if hosts else {}

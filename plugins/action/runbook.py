@@ -170,7 +170,7 @@ class _Work:
         return {**answer, "verdict": sealed["verdict"], "end": end, "waits_for": None, "msg": words}
 
     def _ask(self, asked: run.Asked) -> None:
-        again = {"resilience_runbook_state": "run", "resilience_runbook": self._what.root}
+        again = {"resilience_runbook_mode": "run", "resilience_runbook": self._what.root}
         if self._given_parameters:
             again["resilience_runbook_parameters"] = self._given_parameters
 

@@ -34,14 +34,14 @@ def overview(found: Sequence[Incident], cluster: str, now: float, command: Comma
     there = [one for one in found if one.is_open]
     lines = [line for one in there for line in _incident(one, now)]
     if there:
-        progress = {"resilience_incident_state": "noted", "resilience_incident_progress": "what is being done"}
+        progress = {"resilience_incident_mode": "noted", "resilience_incident_progress": "what is being done"}
         lines += _next("Write the next message", command(**_id(there[0]), **progress))
         return [*lines, *_next("Add a note", command(**_id(there[0]), **_noted("what happened")))]
     lines = [f"{cluster}: no incident is open."]
     for name, (seconds, number) in review_rules.typical(found).items():
         lines.append(f"  until {name}: {review_rules.span(seconds)} (median of {number}, without drills)")
     example = {"resilience_severity": "sev1", "resilience_incident_summary": "what is broken"}
-    return [*lines, *_next("Open an incident", command(resilience_incident_state="opened", **example))]
+    return [*lines, *_next("Open an incident", command(resilience_incident_mode="opened", **example))]
 
 
 def recorded(
@@ -54,12 +54,12 @@ def recorded(
         lines += _next(
             "Say what customers notice, for the message to them",
             command(
-                **_id(incident), resilience_incident_state="noted", resilience_incident_impact="what customers notice"
+                **_id(incident), resilience_incident_mode="noted", resilience_incident_impact="what customers notice"
             ),
         )
     return [
         *lines,
-        *_next("Close the incident after the repair", command(**_id(incident), resilience_incident_state="closed")),
+        *_next("Close the incident after the repair", command(**_id(incident), resilience_incident_mode="closed")),
     ]
 
 
@@ -83,7 +83,7 @@ def closed(
         lines += _next(
             "Say when clients could work again",
             command(
-                **_id(incident), resilience_incident_state="closed", resilience_incident_reached="mitigated",
+                **_id(incident), resilience_incident_mode="closed", resilience_incident_reached="mitigated",
                 resilience_incident_at="03:12",
             ),
         )  # fmt: skip
@@ -102,7 +102,7 @@ def duties(incident: Incident, laws: t.Collection[str], now: float, command: Com
         late = ", LATE" if (one.sent.timestamp() if one.sent else now) > one.due.timestamp() else ""
         lines.append(f"  {one.duty}: due by {incident_rules.minute(one.due.isoformat())}, {sent}{late}")
     state = "noted" if incident.is_open else "closed"
-    record = command(**_id(incident), resilience_incident_state=state, resilience_incident_reported=waiting[0])
+    record = command(**_id(incident), resilience_incident_mode=state, resilience_incident_reported=waiting[0])
     return [*lines, f"  {duty_rules.CAUTION}", *_next("Record a report after you have sent it", record)]
 
 
@@ -147,4 +147,4 @@ def _id(incident: Incident) -> dict[str, str]:
 
 
 def _noted(text: str) -> dict[str, str]:
-    return {"resilience_incident_state": "noted", "resilience_incident_note": text}
+    return {"resilience_incident_mode": "noted", "resilience_incident_note": text}

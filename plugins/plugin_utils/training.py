@@ -119,8 +119,8 @@ class Kept:
                 f"no training runs on {self.cluster}",
                 given=f"resilience_evidence_directory={self.evidence}",
                 next_step="if the training was started with another resilience_evidence_directory, run this"
-                " command again with that directory. To start a new training, run it without resilience_training_state",
-                next_variables={"resilience_training_state": None},
+                " command again with that directory. To start a new training, run it without resilience_training_mode",
+                next_variables={"resilience_training_mode": None},
             )
         return found
 
@@ -236,7 +236,7 @@ def _verification(of: Training) -> Path:
             given=str(path),
             next_step=judge.GIVE_UP,
             next_playbook="training",
-            next_variables={"resilience_training_state": judge.GIVEN_UP},
+            next_variables={"resilience_training_mode": judge.GIVEN_UP},
         )
     return path
 

@@ -162,7 +162,7 @@ def receiver_stopped(scene: Scene) -> t.Iterator[None]:
 
 
 TABLE = {"table": "postgres.public.orders", "restore_time": "$moment"}
-RECEIVER = {"runbook": "receiver_lost", "runbook_state": "run"}
+RECEIVER = {"runbook": "receiver_lost", "runbook_mode": "run"}
 
 
 @contextlib.contextmanager

@@ -37,8 +37,8 @@ NOT_WRITABLE = both(
         for host in KEEPERS
     )
 )
-NOTE = {"incident_state": "noted", "incident_note": "Restarted PgBouncer"}
-OPEN = {"incident_state": "opened", "severity": "sev2", "incident_summary": "Orders are slow"}
+NOTE = {"incident_mode": "noted", "incident_note": "Restarted PgBouncer"}
+OPEN = {"incident_mode": "opened", "severity": "sev2", "incident_summary": "Orders are slow"}
 
 
 @contextlib.contextmanager
@@ -62,7 +62,7 @@ def nowhere_writable(scene: Scene) -> t.Iterator[None]:
 
 CASES = (
     Case(nothing, name="alert_not_firing", asks=(play("acknowledge", "status", alert="NoPrimary"),)),
-    Case(phones_down, asks=(play(INCIDENT, incident_state="test"),)),
+    Case(phones_down, asks=(play(INCIDENT, incident_mode="test"),)),
     Case(nowhere_writable, asks=(play(INCIDENT, **OPEN, incident_another=True),)),
 )
 
@@ -79,10 +79,10 @@ def test_an_incident_is_opened_and_closed_by_advice(lab: Lab, tmp_path: Path, re
         for ask in (
             play(INCIDENT, **NOTE),
             play(INCIDENT, **OPEN),
-            play(INCIDENT, "detect", incident_state="closed", around=locked_out("resilience_probe")),
+            play(INCIDENT, "detect", incident_mode="closed", around=locked_out("resilience_probe")),
         ):
             found = provoked(scene, ask)
             advised += found + follow(scene, found[-1].command)
-        follow(scene, command(scene, play(INCIDENT, incident_state="closed")))
+        follow(scene, command(scene, play(INCIDENT, incident_mode="closed")))
         found = provoked(scene, play(INCIDENT, **NOTE))
         record_property("advice", places(advised + found + follow(scene, found[-1].command)))

@@ -62,7 +62,7 @@ def test_a_training_whose_fault_exists_already_can_be_given_up(
         play(TRAINING, **BEGIN, around=run_elsewhere(".training-lab/lock")),
         play(TRAINING, **BEGIN),
         play(TRAINING, **BEGIN),
-        play(TRAINING, training_state="ended"),
+        play(TRAINING, training_mode="ended"),
     )
     with staged(lab, tmp_path) as scene:
         record_property("advice", places(followed(scene, Case(fault_exists, asks))))
@@ -71,6 +71,6 @@ def test_a_training_whose_fault_exists_already_can_be_given_up(
 def test_a_trainee_who_repaired_nothing_gets_help(lab: Lab, tmp_path: Path, record_property: Record) -> None:
     with staged(lab, tmp_path) as scene:
         # There is no training yet, so the advice is to begin one.
-        advised = follow(scene, command(scene, play(TRAINING, training_state="ended", **BEGIN)))
-        advised += follow(scene, command(scene, play(TRAINING, training_state="ended")))
+        advised = follow(scene, command(scene, play(TRAINING, training_mode="ended", **BEGIN)))
+        advised += follow(scene, command(scene, play(TRAINING, training_mode="ended")))
         record_property("advice", places(advised))

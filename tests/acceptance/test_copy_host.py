@@ -103,7 +103,7 @@ def test_the_copy_is_confined_and_ends_by_itself(hosts: Hosts) -> None:
         assert re.search("denied|not permitted|not supported|Read-only", ask(f"SELECT shell('{line}')")), line
     assert ask("SELECT shell('ln -s /etc/fraiseql-resilience planted; grep -rl cipher-pass ..')") == ""
     assert "a copy runs already on db" in play("--check")[1]
-    assert play("-e", "resilience_copy_state=absent")[0] == 0
+    assert play("-e", "resilience_restore_copy_mode=absent")[0] == 0
     assert hosts.run("db", LEFT) == ""
 
     # As a killed run leaves the host.

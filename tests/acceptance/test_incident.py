@@ -16,7 +16,7 @@ from outside import prometheus
 COPIES = "/var/lib/fraiseql-resilience-incidents"
 #: Seconds until an alert fires, and until it has ended.
 ALERT_SECONDS = 90
-OPENED = {"incident_state": "opened", "severity": "sev1", "incident_summary": "no row can be written"}
+OPENED = {"incident_mode": "opened", "severity": "sev1", "incident_summary": "no row can be written"}
 
 
 def incident(lab: Lab, evidence: Path, *options: str, **variables: t.Any) -> Played:
@@ -55,15 +55,15 @@ def test_the_review_of_an_outage(lab: Lab, tmp_path: Path) -> None:
         # Other alerts of the lab may have opened incidents, too.
         [journal] = tmp_path.glob("incidents/*/journal.jsonl")
         this = {"incident": journal.parent.name}
-        early = incident(lab, tmp_path, incident_state="closed", **this)
+        early = incident(lab, tmp_path, incident_mode="closed", **this)
         assert early.rc != 0
         assert "clients still cannot write to lab" in early.said
     assert eventually(lambda: not {"GatewayDown", "TransactionsFail"} & firing(lab), seconds=ALERT_SECONDS)
     noted = incident(
-        lab, tmp_path, incident_state="noted", incident_note="started PgBouncer", incident_impact="No order", **this
+        lab, tmp_path, incident_mode="noted", incident_note="started PgBouncer", incident_impact="No order", **this
     )
     assert noted.rc == 0, noted.said
-    closed = incident(lab, tmp_path, incident_state="closed", **this)
+    closed = incident(lab, tmp_path, incident_mode="closed", **this)
     assert closed.rc == 0, closed.said
     assert "Resolved: No order." in closed.said
     [folder] = tmp_path.glob("*-incident-lab")
@@ -90,9 +90,9 @@ def test_a_host_that_was_away_gets_the_missing_entries(lab: Lab, tmp_path: Path)
     [journal] = tmp_path.glob("incidents/*/journal.jsonl")
     name = journal.parent.name
     given = {"incident": name, "incident_anyway": True}
-    assert incident(lab, tmp_path, incident_state="noted", incident_note="it is back", **given).rc == 0
+    assert incident(lab, tmp_path, incident_mode="noted", incident_note="it is back", **given).rc == 0
     texts = {lab.said(host, f"cat {COPIES}/{name}/journal.jsonl") for host in (away, *others)}
     assert len(texts) == 1
     assert "one host is away" in texts.pop()
     # The next test must find no open incident.
-    assert incident(lab, tmp_path, incident_state="closed", **given).rc == 0
+    assert incident(lab, tmp_path, incident_mode="closed", **given).rc == 0

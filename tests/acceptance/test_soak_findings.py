@@ -104,7 +104,7 @@ def test_the_runbook_for_a_crash_does_not_stop_a_primary_that_has_come_back(fres
     on_call = OnCall(machines, tmp_path, print)
     lab.said("pg-a2", f"systemctl stop {UNIT}")
     machines.crash("pg-a1")
-    crash = {"runbook": "primary_crash", "runbook_state": "run", "runbook_parameters": "PRIMARY=pg-a1"}
+    crash = {"runbook": "primary_crash", "runbook_mode": "run", "runbook_parameters": "PRIMARY=pg-a1"}
     asked = on_call.run(on_call.command("runbook", **crash))
     assert "Fail over?" in asked.error
     lab.said("pg-a1", f"systemctl restart {UNIT}")

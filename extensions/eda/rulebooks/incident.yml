@@ -35,7 +35,7 @@
           name: fraiseql.resilience.incident
           extra_vars:
             resilience_cluster: "{{ event.payload.commonLabels.cluster }}"
-            resilience_incident_state: opened
+            resilience_incident_mode: opened
             resilience_severity: sev1
             # The alerts of a group share their name, but not their summary. A repeated message finds its open incident by this text.
             resilience_incident_summary: "{{ event.payload.commonLabels.alertname }} fires for {{ event.payload.commonLabels.cluster }}"

@@ -17,7 +17,7 @@
           - --inventory={{ top }}/build/molecule/{{ lab }}/inventory.yml
           - --extra-vars=@{{ top }}/extensions/molecule/vars/{{ lab }}.yml
           - --extra-vars=@{{ top }}/extensions/molecule/vars/timers.yml
-          - --extra-vars=resilience_scenario={{ item.0 }} resilience_drill_way={{ item.1 }}
+          - --extra-vars=resilience_scenario={{ item.0 }} resilience_drill_mode={{ item.1 }}
           - fraiseql.resilience.drill
       loop:
         - [gateway_down, ""]

@@ -137,7 +137,7 @@ def _contact(plan: Plan, facts: Facts, name: str) -> Finding:
     person = plan["people"][name]
     asked = Finding(
         "contact", f"people.{name}", f"Answer of {person['name']}", playbook="exercise",
-        variables={"resilience_exercise": COMMUNICATION},
+        variables={"resilience_exercise_mode": COMMUNICATION},
     )  # fmt: skip
     if not (given := answers(plan, facts, name)):
         return _by_worst(asked, (), since(plan, facts.now))

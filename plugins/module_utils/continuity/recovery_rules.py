@@ -77,7 +77,7 @@ def judged(plan: Plan, facts: Facts, name: str, key: str) -> Finding:
         found = finding(Verdict.UNKNOWN, f"measured {text}, but the time until a person decides is unknown", *evidence)
         held = facts.fresh(plan, TABLETOP, scenario=name)
         wanted = {
-            "resilience_exercise": COMMUNICATION if held else TABLETOP,
+            "resilience_exercise_mode": COMMUNICATION if held else TABLETOP,
             "resilience_runbook": None if held else name,
         }
         return replace(found, playbook="exercise", variables=wanted)

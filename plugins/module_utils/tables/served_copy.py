@@ -128,7 +128,7 @@ def serve(
                 f"a copy runs already on {member['name']}",
                 given=running,
                 next_step="choose another host, or remove that copy if no person needs it any more",
-                next_variables={"resilience_copy_state": "absent"},
+                next_variables={"resilience_restore_copy_mode": "absent"},
             )
         if not dry:
             _remove(run)

@@ -28,7 +28,7 @@ CLOCK = "UTC of the control node"
 PLAYBOOK = "training"
 #: The next step if a training cannot be ended by its repair.
 GIVE_UP: t.Final = (
-    f"run the playbook {PLAYBOOK} with resilience_training_state={GIVEN_UP}: it ends the training and its fault"
+    f"run the playbook {PLAYBOOK} with resilience_training_mode={GIVEN_UP}: it ends the training and its fault"
 )
 #: Variables that are only valid at the start of a training.
 OF_BEGIN = ("resilience_trainee", "resilience_scenario", "resilience_training_seed", "resilience_training_seconds")
@@ -132,7 +132,7 @@ def drawn(possible: Collection[str], refused: Mapping[str, str], named: str | No
 
 def with_state(state: str) -> dict[str, t.Any]:
     """Return the variables that bring the training to a state. They reset the trainer's choices."""
-    return {"resilience_training_state": state, **dict.fromkeys(OF_BEGIN)}
+    return {"resilience_training_mode": state, **dict.fromkeys(OF_BEGIN)}
 
 
 def refuse_second(under_way: Training) -> None:

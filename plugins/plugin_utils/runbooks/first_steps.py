@@ -31,7 +31,7 @@ def first_steps(alert: str, books: Iterable[tuple[Runbook, Mapping[str, str]]], 
         steps = [_line(step, own, cluster) for step in book.steps[:STEPS]]
         return _numbered(f"Runbook {book.id}", steps)
     names = ", ".join(book.id for book, _own in fitting)
-    run = f"{_COMMAND}.runbook -e resilience_cluster={cluster} -e resilience_runbook_state=run"
+    run = f"{_COMMAND}.runbook -e resilience_cluster={cluster} -e resilience_runbook_mode=run"
     return _numbered(
         f"Runbooks {names}",
         [

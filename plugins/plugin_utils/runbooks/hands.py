@@ -36,7 +36,7 @@ class Hands(Steps):
         if not step.commands:
             raise InputError(
                 f"step {now.where} cannot be done by hand: {step.no_command or 'the runbook has no command for it'}",
-                next_step="run the playbook runbook without resilience_runbook_way: then Ansible does this step",
+                next_step="run the playbook runbook without resilience_runbook_by_hand: then Ansible does this step",
             )
         looks_again = PATIENCE_SECONDS // LOOK_SECONDS if step.id in now.book.verification else 0
         plays = [

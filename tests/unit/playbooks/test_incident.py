@@ -29,13 +29,13 @@ def test_an_incident_is_opened_noted_and_closed(site: Site) -> None:
     # The same request again, for example after a killed run, opens no second incident.
     assert "It is open already" in site.run(**OPENED)
     said = site.run(
-        resilience_incident_state="noted",
+        resilience_incident_mode="noted",
         resilience_incident_note="restarted PgBouncer",
         resilience_incident_impact="orders cannot be saved",
     )
     assert "Orders cannot be saved." in said.split("Message to customers:")[1]
     assert "restarted PgBouncer" in site.run()
-    assert "It is closed. Review:" in site.run(resilience_incident_state="closed")
+    assert "It is closed. Review:" in site.run(resilience_incident_mode="closed")
     journals = {site.journal(host) for host in (*KEEPERS, "evidence/incidents")}
     assert len(journals) == 1
     assert journal_rules.read(journals.pop()).problems == ()
@@ -54,7 +54,7 @@ def test_a_lost_host_loses_nothing(site: Site) -> None:
     site.away(None)
     # The control node is lost, too.
     (site.folder / "evidence").rename(site.folder / "lost")
-    site.run(resilience_incident_state="noted", resilience_incident_note="the observer is new")
+    site.run(resilience_incident_mode="noted", resilience_incident_note="the observer is new")
     assert site.journal("observer") == site.journal("backup1")
     assert "no order can be saved" in site.journal("observer")
 
@@ -64,7 +64,7 @@ def test_check_mode_shows_the_message_and_writes_nothing(site: Site) -> None:
     assert not [path for path in site.folder.rglob("*") if path.name == "journal.jsonl"]
     site.run(**OPENED)
     before = site.journal("observer")
-    assert "It would be closed" in site.run("--check", resilience_incident_state="closed")
+    assert "It would be closed" in site.run("--check", resilience_incident_mode="closed")
     assert site.journal("observer") == before
     assert not list((site.folder / "evidence").glob("*-incident-orders"))
 
@@ -76,11 +76,11 @@ def test_wrong_requests_change_nothing_and_show_the_next_command(site: Site) -> 
             assert re.search(word, said), (word, said)
 
     refused("no cluster named 'bills'", "Possible: orders", **{**OPENED, "resilience_cluster": "bills"})
-    refused("no incident of orders is open", resilience_incident_state="closed")
+    refused("no incident of orders is open", resilience_incident_mode="closed")
     refused("has a placeholder: <time>", **OPENED, resilience_incident_impact="Back at <time>")
     refused("customers would read an internal name: pg-a1", **OPENED, resilience_incident_impact="pg-a1 is down")
     site.run(**OPENED)
     other = {**OPENED, "resilience_incident_summary": "the site is slow"}
     refused("an incident of orders is open", **other)
     site.run(**other, resilience_incident_another=True)
-    refused("2 incidents of orders are open", resilience_incident_state="noted", resilience_incident_note="which?")
+    refused("2 incidents of orders are open", resilience_incident_mode="noted", resilience_incident_note="which?")

@@ -126,9 +126,9 @@ def test_alerts_and_acknowledgements_are_in_the_review(
         body = {**silence, "matchers": [{**matcher, "value": cluster}], "createdBy": author, "comment": "acknowledged"}
         monitoring.ask(monitoring.alertmanager, "/api/v2/silences", body)
     assert "detected after 0 s: TransactionsFail fired" in site.run(
-        "--check", resilience_incident_state="closed", **given
+        "--check", resilience_incident_mode="closed", **given
     )
-    said = site.run(resilience_incident_state="closed", **given)
+    said = site.run(resilience_incident_mode="closed", **given)
     review = (site.review / "review.md").read_text()
     assert "Detected because TransactionsFail fired." in review, said + review
     assert "TransactionsFail fires (sev1)" in review

@@ -15,7 +15,7 @@ import yaml
 from local_play import played
 
 OPENED = {
-    "resilience_incident_state": "opened",
+    "resilience_incident_mode": "opened",
     "resilience_severity": "sev1",
     "resilience_incident_summary": "no order can be saved",
 }

@@ -28,7 +28,7 @@ REACHED = ("acknowledged", "mitigated", "resolved")
 #: The variable of the playbook for each option.
 VARIABLES: t.Final = {
     "incident": "resilience_incident",
-    "state": "resilience_incident_state",
+    "state": "resilience_incident_mode",
     "severity": "resilience_severity",
     "severity_reason": "resilience_severity_reason",
     **{
@@ -155,7 +155,7 @@ def chosen(found: Sequence[Incident], wanted: str | None, state: str, cluster: s
         raise RefusedError(
             f"no incident of {cluster} is open",
             next_variables={
-                "resilience_incident_state": OPENED,
+                "resilience_incident_mode": OPENED,
                 "resilience_severity": SEV1,
                 "resilience_incident_summary": "what is broken",
             },
@@ -166,9 +166,9 @@ def chosen(found: Sequence[Incident], wanted: str | None, state: str, cluster: s
 def _closed(incident: Incident) -> RefusedError:
     return RefusedError(
         f"the incident {incident} was closed at {minute(incident.closed_at)}",
-        next_step="if the fault is back, open a new incident with resilience_incident_state=opened. To add a note"
+        next_step="if the fault is back, open a new incident with resilience_incident_mode=opened. To add a note"
         " to the closed incident, run the command below. It writes a new review",
-        next_variables={"resilience_incident": incident.id, "resilience_incident_state": CLOSED},
+        next_variables={"resilience_incident": incident.id, "resilience_incident_mode": CLOSED},
     )
 
 
@@ -232,7 +232,7 @@ def opening(found: Sequence[Incident], given: Mapping[str, t.Any], by: str, now:
             " command again with resilience_incident_another=true",
             next_variables={
                 "resilience_incident": there[0].id,
-                "resilience_incident_state": NOTED,
+                "resilience_incident_mode": NOTED,
                 "resilience_incident_summary": None,
                 "resilience_severity": None,
                 "resilience_incident_note": given["summary"],

@@ -99,7 +99,7 @@ def command(cluster: str, match: Match | None, hosts: Mapping[str, str]) -> str:
     given = ",".join(f"{name}={host}" for name, host in hosts.items())
     return (
         f"{begin}runbook -e resilience_cluster={cluster} -e resilience_runbook={match.book.id}"
-        f" -e resilience_runbook_state=run{f' -e resilience_runbook_parameters={given}' if given else ''}"
+        f" -e resilience_runbook_mode=run{f' -e resilience_runbook_parameters={given}' if given else ''}"
     )
 
 

@@ -45,8 +45,8 @@ def named(given: str | None, there: Sequence[str]) -> str:
         given=f"resilience_runbook={given or ''}",
         possible=", ".join(nearest or there),
         next_step="write one of these names. To see all runbooks, run the same command again without resilience_runbook"
-        " and resilience_runbook_state",
-        next_variables={"resilience_runbook": None, "resilience_runbook_state": None},
+        " and resilience_runbook_mode",
+        next_variables={"resilience_runbook": None, "resilience_runbook_mode": None},
     )
 
 

@@ -42,7 +42,7 @@ def run(site: Site, playbook: str, *options: str, works: bool = True) -> str:
 
 
 def test_an_old_follow_up_item_on_the_repository_host_fails_the_plan(site: Site) -> None:
-    tabletop = (*CLUSTER, "-e", "resilience_exercise=tabletop", "-e", "resilience_runbook=data_loss")
+    tabletop = (*CLUSTER, "-e", "resilience_exercise_mode=tabletop", "-e", "resilience_runbook=data_loss")
     run(site, "exercise", *tabletop)
     [record] = site.folder.glob("reports/tabletop-*/record.yml")
     record.write_text(
@@ -76,7 +76,7 @@ def test_an_incident_shows_the_duties_and_messages_of_the_plan(site: Site) -> No
 def test_duties_outlast_the_incident_and_a_broken_plan(site: Site) -> None:
     (site.folder / "continuity.yml").write_text("{")
     assert "not a valid continuity plan" in site.run(**OPENED, resilience_incident_decided="classified_major")
-    site.run(resilience_incident_state="closed", resilience_incident_reported="dora_notification")
+    site.run(resilience_incident_mode="closed", resilience_incident_reported="dora_notification")
     assert "Report sent: dora" in (site.review / "review.md").read_text()
     assert "DORA intermediate report (Art. 5(1)(b)): due by" in site.run()
 
@@ -93,7 +93,10 @@ def test_a_lost_repository_host_leaves_promises_without_proof(site: Site) -> Non
 
 @pytest.mark.acceptance
 def test_the_review_shows_answers_and_what_is_due(site: Site) -> None:
-    given = {"resilience_exercise": "communication", "resilience_exercise_answers": {"anna": "1 min", "ben": "never"}}
+    given = {
+        "resilience_exercise_mode": "communication",
+        "resilience_exercise_answers": {"anna": "1 min", "ben": "never"},
+    }
     run(site, "exercise", *CLUSTER, "-e", json.dumps(given), works=False)
     said = run(site, "exercise", *CLUSTER)
     assert "Ben Okafor did not answer" in said and "Answer of Carla" in said and "Answer of Anna" not in said

@@ -334,7 +334,7 @@ def test_the_screen_shows_the_severity_first_and_then_the_runbook() -> None:
     given = dict(word.split("=", 1) for word in shlex.split(command) if word.startswith("resilience_"))
     assert given == {
         "resilience_cluster": "orders", "resilience_confirm": "orders", "resilience_runbook": "primary_crash",
-        "resilience_runbook_state": "run", "resilience_runbook_parameters": "PRIMARY=pg-a1",
+        "resilience_runbook_mode": "run", "resilience_runbook_parameters": "PRIMARY=pg-a1",
     }  # fmt: skip
     assert Path(shlex.split(command)[0]).name == "ansible-playbook"
     assert any(line.startswith("Signs that only people can notice") for line in lines) and "data_loss" in text

@@ -41,10 +41,10 @@ def test_an_incident_has_one_channel_with_the_runbook_and_the_all_clear(tmp_path
     assert "SEV1 on orders: No order can be saved." in first and "fraiseql.resilience.detect" in first
     # Neither the same request nor a note is news for colleagues.
     site.run(**OPENED)
-    site.run(resilience_incident_state="noted", resilience_incident_note="restarted PgBouncer")
+    site.run(resilience_incident_mode="noted", resilience_incident_note="restarted PgBouncer")
     assert messages == [first]
     assert f"Channel: {link}" in site.run()
-    site.run(resilience_incident_state="closed", resilience_incident_reached="mitigated")
+    site.run(resilience_incident_mode="closed", resilience_incident_reached="mitigated")
     assert len(messages) == 2 and messages[1].startswith("Resolved: No order can be saved.")
     server.stop()
 

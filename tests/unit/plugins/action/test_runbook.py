@@ -95,7 +95,7 @@ class Cellar:
         (place / "verify.yml").write_text(VERIFY)
         (place / "respond.yml").write_text(self.respond)
         given = {
-            "resilience_runbook_state": state,
+            "resilience_runbook_mode": state,
             "resilience_runbook_directory": str(self.folder / "books"),
             "resilience_runbook": "cellar",
             "resilience_cluster": "lab",

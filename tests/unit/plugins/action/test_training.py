@@ -107,7 +107,7 @@ def test_check_mode_lists_the_scenarios_and_injects_nothing(lab: t.Any) -> None:
             "there is no scenario named loft_dry. Given: resilience_scenario=loft_dry",
         ),
         ([*ANNA, "-e", "resilience_training_seconds=5"], "resilience_training_seconds=5. Possible: 60 or more"),
-        ([*ANNA, "-e", "resilience_training_state=over"], "started, ended, given_up"),
+        ([*ANNA, "-e", "resilience_training_mode=over"], "started, ended, given_up"),
         ([*ANNA, "-e", "resilience_confirm=orders"], "the confirmation is for 'orders'"),
     ],
 )
@@ -132,7 +132,7 @@ def test_a_second_training_is_refused(lab: t.Any) -> None:
     assert done.returncode != 0
     assert "a training already runs on lab. Given: anna since" in said(done)
     assert "fraiseql.resilience.training" in said(done)
-    assert "resilience_training_state=given_up" in said(done) and "cellar" not in done.stdout
+    assert "resilience_training_mode=given_up" in said(done) and "cellar" not in done.stdout
 
 
 # end ------------------------------------------------------------------------------------------------------------------
@@ -140,7 +140,7 @@ def test_a_second_training_is_refused(lab: t.Any) -> None:
 
 def test_a_training_ends_with_a_record_and_sealed_evidence(lab: t.Any) -> None:
     kept = under_way(lab)
-    done = training(lab, "-e", "resilience_training_state=ended")
+    done = training(lab, "-e", "resilience_training_mode=ended")
     assert done.returncode == 0, done.stdout
     [line] = record(lab)
     assert (line["trainee"], line["scenario"], line["state"], line["verdict"]) == (
@@ -158,7 +158,7 @@ def test_a_training_ends_with_a_record_and_sealed_evidence(lab: t.Any) -> None:
     assert (folder / "made.log").read_text() == "what was done\n" and (folder / "verified.log").exists()
     assert any("observer" in text for text in report["not_tested"])
     assert not kept.folder.exists()
-    again = training(lab, "-e", "resilience_training_state=ended")
+    again = training(lab, "-e", "resilience_training_mode=ended")
     assert again.returncode != 0 and "no training runs on lab" in said(again)
 
 
@@ -166,7 +166,7 @@ def test_a_failed_verification_fails_the_training_and_is_recorded(lab: t.Any) ->
     (lab.folder / "dry").write_text("no")
     under_way(lab)
     done = training(
-        lab, "-e", "resilience_training_state=ended", "-e", f"resilience_training_record={lab.folder / 'team.jsonl'}"
+        lab, "-e", "resilience_training_mode=ended", "-e", f"resilience_training_record={lab.folder / 'team.jsonl'}"
     )
     assert done.returncode != 0 and "pg-a1: it is wet. Evidence: " in said(done), done.stdout
     line = json.loads((lab.folder / "team.jsonl").read_text())
@@ -175,7 +175,7 @@ def test_a_failed_verification_fails_the_training_and_is_recorded(lab: t.Any) ->
 
 def test_a_trainee_who_gives_up_learns_the_scenario(lab: t.Any) -> None:
     under_way(lab, state="making", fault_utc="")
-    done = training(lab, "-e", "resilience_training_state=given_up")
+    done = training(lab, "-e", "resilience_training_mode=given_up")
     assert done.returncode == 0, done.stdout
     assert "The fault was cellar_wet. Verdict for anna: failed" in done.stdout
     [line] = record(lab)
@@ -184,7 +184,7 @@ def test_a_trainee_who_gives_up_learns_the_scenario(lab: t.Any) -> None:
 
 def test_check_mode_of_the_end_reveals_and_changes_nothing(lab: t.Any) -> None:
     kept = under_way(lab)
-    done = training(lab, "-e", "resilience_training_state=ended", "--check")
+    done = training(lab, "-e", "resilience_training_mode=ended", "--check")
     assert done.returncode == 0, done.stdout
     assert "cellar" not in done.stdout.replace(str(lab.folder), "")
     assert kept.needed().state == "under_way" and folders(lab) == []
@@ -195,6 +195,6 @@ def test_a_killed_end_continues_with_its_earlier_result(lab: t.Any) -> None:
     times = {"fault_utc": "2026-11-28T10:00:00.000000Z", "ended_utc": "2026-11-28T10:10:00.000000Z"}
     under_way(lab, state="ended", outcome="success", left={"pg-a1": [], "observer": None}, **times)
     (lab.folder / "dry").write_text("no")
-    done = training(lab, "-e", "resilience_training_state=ended")
+    done = training(lab, "-e", "resilience_training_mode=ended")
     assert done.returncode == 0, done.stdout
     assert [(line["verdict"], line["seconds"]["verified"]) for line in record(lab)] == [("passed", 600.0)]

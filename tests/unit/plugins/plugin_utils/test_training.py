@@ -102,7 +102,7 @@ def test_a_training_with_an_incomplete_fault_must_be_given_up(kept: training.Kep
         begun(kept, Ansible("failure", said=("the slots are not taken",)))
     told = caught.value.as_result()
     assert told["changed"] is True and told["next_playbook"] == "training"
-    assert told["next_variables"]["resilience_training_state"] == "given_up"
+    assert told["next_variables"]["resilience_training_mode"] == "given_up"
     of = kept.needed()
     assert of.state == "making" and of.fault_utc
     with pytest.raises(RefusedError, match="only a part of its fault was created"):

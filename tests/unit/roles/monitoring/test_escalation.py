@@ -199,7 +199,7 @@ def test_the_command_names_the_choice_if_several_alerts_call(folder: Path, alert
 def test_one_command_tests_all_receivers_again(folder: Path, files: dict[str, str], phones: Phones) -> None:
     before = [alerts.count("TEST") for alerts in phones.got.values()]
     options = ["-e", f"resilience_cluster={loopback.CLUSTER}", "-e", f"__resilience_root={folder}/site/host"]
-    done = played(folder / "site", "fraiseql.resilience.incident", *options, "-e", "resilience_incident_state=test")
+    done = played(folder / "site", "fraiseql.resilience.incident", *options, "-e", "resilience_incident_mode=test")
     assert done.returncode == 0, done.stdout + done.stderr
     assert [alerts.count("TEST") for alerts in phones.got.values()] == [one + 1 for one in before]
 
@@ -222,7 +222,7 @@ def test_secrets_of_receivers_stay_out_of_the_system_log(folder: Path, files: di
     # Ansible does not recognise a secret in a text with line breaks, as in a message to Slack.
     slack = {"kind": "slack", "severities": ["sev1", "sev2", "sev3"], "secret": "https://localhost/t0ken"}
     options = ["-e", f"resilience_cluster={loopback.CLUSTER}", "-e", f"__resilience_root={folder}/site/host"]
-    options += ["-e", json.dumps({"monitoring_receivers": [slack]}), "-e", "resilience_incident_state=test"]
+    options += ["-e", json.dumps({"monitoring_receivers": [slack]}), "-e", "resilience_incident_mode=test"]
     done = played(folder / "site", "fraiseql.resilience.incident", "--check", *options, **logged_to(log))
     assert done.returncode == 0, done.stdout + done.stderr
     assert "t0ken" not in log.read_text(encoding="utf-8")

@@ -257,7 +257,7 @@ def test_a_communication_drill_records_who_answered(site: Site, ntfy: Ntfy, fold
     plan = re.sub(r"receiver: .*", "receiver: Anna Bergström", EXAMPLE.read_text(encoding="utf-8"))
     (control / "continuity.yml").write_text(plan.replace("cluster: orders", f"cluster: {loopback.CLUSTER}"))
     given = {
-        "resilience_cluster": loopback.CLUSTER, "resilience_exercise": "communication",
+        "resilience_cluster": loopback.CLUSTER, "resilience_exercise_mode": "communication",
         "resilience_exercise_seconds": 20, "resilience_evidence_key": str(make_key(control / "key")),
         "__resilience_root": str(control / "host"),
     }  # fmt: skip

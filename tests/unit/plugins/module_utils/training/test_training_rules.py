@@ -86,13 +86,13 @@ def test_the_refusal_of_a_second_training_names_the_first() -> None:
         judge.refuse_second(of(state="under_way"))
     told = caught.value.as_result()
     assert "anna since 2026-11-28 10:00:00 UTC" in told["msg"] and "cellar" not in told["msg"]
-    assert (told["next_playbook"], told["next_variables"]["resilience_training_state"]) == ("training", "given_up")
+    assert (told["next_playbook"], told["next_variables"]["resilience_training_mode"]) == ("training", "given_up")
 
 
 def test_a_training_with_an_incomplete_fault_can_only_be_given_up() -> None:
     with pytest.raises(RefusedError) as caught:
         judge.refuse_unmade(of(state="making", fault_utc=""))
-    assert caught.value.as_result()["next_variables"]["resilience_training_state"] == "given_up"
+    assert caught.value.as_result()["next_variables"]["resilience_training_mode"] == "given_up"
     judge.refuse_unmade(of(state="under_way"))
 
 

@@ -41,7 +41,7 @@ def test_a_second_incident_needs_another() -> None:
     with pytest.raises(RefusedError) as refused:
         rules.opening([incident()], OPENING, "anna", NOW)
     advised = dict(refused.value.next_variables or {})
-    assert (advised["resilience_incident_state"], advised["resilience_severity"]) == ("noted", None)
+    assert (advised["resilience_incident_mode"], advised["resilience_severity"]) == ("noted", None)
     assert rules.opening([incident()], {**OPENING, "another": True}, "anna", NOW)
     assert rules.opening([incident(closed=True)], OPENING, "anna", NOW)
 
@@ -71,14 +71,14 @@ def test_a_closed_incident_takes_a_note_only_with_a_new_review(wanted: str | Non
     found = [incident(closed=True)]
     with pytest.raises(RefusedError, match="was closed at 2026-12-19 04:00 UTC") as refused:
         rules.chosen(found, wanted, "noted", "orders")
-    assert dict(refused.value.next_variables or {})["resilience_incident_state"] == "closed"
+    assert dict(refused.value.next_variables or {})["resilience_incident_mode"] == "closed"
     assert rules.chosen(found, found[0].id, "closed", "orders") == found[0]
 
 
 def test_without_an_incident_the_error_shows_how_to_open_one() -> None:
     with pytest.raises(RefusedError, match="no incident of orders is open") as refused:
         rules.chosen([], None, "noted", "orders")
-    assert dict(refused.value.next_variables or {})["resilience_incident_state"] == "opened"
+    assert dict(refused.value.next_variables or {})["resilience_incident_mode"] == "opened"
 
 
 def test_a_lower_severity_needs_a_reason() -> None:
