@@ -82,4 +82,4 @@
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

@@ -33,7 +33,7 @@
       {{ found }}
   tasks:
     - name: Read the evidence of earlier operations
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
       vars:
         copies_state: read
         copies_operations: ["*"]

@@ -50,7 +50,7 @@
       when: ansible_check_mode
 
     - name: Wait until the backup ends
-      ansible.builtin.include_tasks: tasks/backup_progress.yml
+      ansible.builtin.include_tasks: tasks/backup/await_backup.yml
       vars:
         backup_token: "{{ (asked.stdout | from_json).asked }}"
       when: not ansible_check_mode

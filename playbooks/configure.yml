@@ -37,7 +37,7 @@
   gather_facts: false
   tasks:
     - name: Plan the switchover that restarts the primary
-      ansible.builtin.include_tasks: tasks/switchover_planned.yml
+      ansible.builtin.include_tasks: tasks/switchover/plan_switchover.yml
       when: ansible_check_mode and cluster.primary is not none and hostvars[cluster.primary].postgresql_restart_plan.switches | default(false)
 
     # With approvals, the switchover needs one of its own. Then the last play names its command.
@@ -54,7 +54,7 @@
         - resilience_approval_mode | default('none') == 'none'
 
     - name: Record a new resilience_protection for later recoveries
-      ansible.builtin.include_tasks: tasks/commits_updated.yml
+      ansible.builtin.include_tasks: tasks/commits/update_protection.yml
       vars:
         observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
       when: not ansible_check_mode and cluster.engine == 'manual'

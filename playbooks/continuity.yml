@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Check the continuity plan and write its page
-      ansible.builtin.import_tasks: tasks/continuity/plan_checked.yml
+      ansible.builtin.import_tasks: tasks/continuity/check_plan.yml
       vars:
         plan_state: checked
 

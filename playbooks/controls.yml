@@ -1,7 +1,7 @@
 ---
 # Purpose, examples and inputs: controls.meta.yml
 - name: Check that the cluster is healthy, and start the probe clients
-  ansible.builtin.import_playbook: drills/begin.yml
+  ansible.builtin.import_playbook: practice/drills/begin.yml
   vars:
     resilience_scenario: sample
     drill_patience_seconds: 35
@@ -11,7 +11,7 @@
   gather_facts: false
   tasks:
     - name: Sign the report that a later test changes on purpose
-      ansible.builtin.include_tasks: tasks/judged.yml
+      ansible.builtin.include_tasks: tasks/common/judge.yml
       vars:
         outage_expected: false
         failures_allowed: false
@@ -61,7 +61,7 @@
         wanted: "{{ resilience_controls | default(controls.keys() | list) }}"
 
     - name: Inject each fault and run the check that must find it
-      ansible.builtin.include_tasks: tasks/control.yml
+      ansible.builtin.include_tasks: practice/tasks/control.yml
       loop: "{{ wanted }}"
       loop_control:
         loop_var: control
@@ -90,7 +90,7 @@
       register: sealed
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
     - name: Check that each injected fault was found
       fraiseql.resilience.require:

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Read the evidence of earlier drills
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
       vars:
         copies_state: read
         copies_operations: [drill]
@@ -22,4 +22,4 @@
             repeat: "{{ resilience_repeat | default(1) | int }}"
       always:
         - name: Copy the evidence to the repository host
-          ansible.builtin.import_tasks: tasks/evidence_copies.yml
+          ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

@@ -10,4 +10,4 @@
     exercise: "{{ resilience_exercise_mode | default('review') }}"
   tasks:
     - name: Run the tasks of the exercise
-      ansible.builtin.include_tasks: "tasks/continuity/exercise_{{ exercise }}.yml"
+      ansible.builtin.include_tasks: "tasks/exercise/{{ exercise }}.yml"

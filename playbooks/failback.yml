@@ -60,12 +60,12 @@
       when: ansible_check_mode
 
     - name: Take a backup on the new timeline
-      ansible.builtin.include_tasks: tasks/backed_up.yml
+      ansible.builtin.include_tasks: tasks/common/take_first_backup.yml
       vars:
         repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
 
     - name: Check that no client failed, and sign the evidence of the failback
-      ansible.builtin.include_tasks: tasks/judged.yml
+      ansible.builtin.include_tasks: tasks/common/judge.yml
       when: switchover_needed and not hostvars.localhost.failback_nested
       vars:
         outage_expected: false
@@ -76,7 +76,7 @@
           {{ ["The outage and the lost rows of the region's loss: see the evidence of the failover"] + plan.not_tested | default([]) }}
 
     - name: Check that clients can write, and sign the evidence
-      ansible.builtin.include_tasks: tasks/service_proven.yml
+      ansible.builtin.include_tasks: tasks/common/prove_service.yml
       when: not switchover_needed and not hostvars.localhost.failback_nested
       vars:
         more_checks: "{{ hostvars.localhost.set_aside.checks }}"

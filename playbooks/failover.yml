@@ -41,7 +41,7 @@
       register: cluster
 
     - name: Check that no restore is the cause of the outage
-      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+      ansible.builtin.include_tasks: tasks/restore/find_unfinished_restore.yml
       when: cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | length < 2
 
     # Later checks of the cluster do not wait for these members.
@@ -60,11 +60,11 @@
       when: not in_lost_region
 
     - name: Let Patroni fail over to a standby
-      ansible.builtin.include_tasks: tasks/engine_patroni/failed_over.yml
+      ansible.builtin.include_tasks: tasks/engine_patroni/await_failover.yml
       when: cluster.engine == 'patroni'
 
     - name: Check whether an earlier failover already promoted a member
-      ansible.builtin.include_tasks: tasks/earlier_failover.yml
+      ansible.builtin.include_tasks: tasks/failover/find_earlier_failover.yml
 
     - name: Promote a standby unless an earlier failover has already done it
       when: not earlier.stat.exists | default(false) and cluster.engine == 'manual'
@@ -100,7 +100,7 @@
 
         # Clients wait, so other members are read only if the first choice lacks something.
         - name: Check whether the chosen standby could serve as primary
-          ansible.builtin.include_tasks: tasks/serving_read.yml
+          ansible.builtin.include_tasks: tasks/common/read_missing_libraries.yml
           vars:
             serving_members: "{{ cluster.members | selectattr('name', '==', plan.candidate) + cluster.members }}"
             serving_one_is_enough: true
@@ -121,7 +121,7 @@
             next_variables: {resilience_accept_loss: "{{ repository }} does not answer"}
 
         - name: Add the member to promote to the plan in AWX
-          ansible.builtin.include_tasks: tasks/awx_candidate.yml
+          ansible.builtin.include_tasks: tasks/common/awx_candidate.yml
           when: ansible_check_mode and hostvars.localhost.awx_move is defined
 
         - name: Record when the failover was decided
@@ -136,7 +136,7 @@
             fence_unproven: []
 
         - name: Fence the old primary
-          ansible.builtin.include_tasks: tasks/fenced.yml
+          ansible.builtin.include_tasks: tasks/failover/fence.yml
           loop: "{{ plan.lost }}"
           loop_control:
             loop_var: lost
@@ -149,11 +149,11 @@
           when: fence_unproven | length == 0
 
         - name: Copy WAL from pg_receivewal to the chosen standby
-          ansible.builtin.include_tasks: tasks/received_wal_carried.yml
+          ansible.builtin.include_tasks: tasks/failover/copy_received_wal.yml
           when: not repository_away
 
         - name: Copy WAL from another standby to the chosen standby
-          ansible.builtin.include_tasks: tasks/standby_wal_carried.yml
+          ansible.builtin.include_tasks: tasks/failover/copy_standby_wal.yml
 
         - name: Show the plan of the failover
           ansible.builtin.debug:
@@ -178,7 +178,7 @@
           when: repository_away and with_store
 
         - name: Let commits go on if no synchronous standby is left
-          ansible.builtin.include_tasks: tasks/commits_released.yml
+          ansible.builtin.include_tasks: tasks/commits/release_commits.yml
           vars:
             alone: "{{ plan.candidate }}"
           when: plan.commits == 'alone'
@@ -200,7 +200,7 @@
           register: promoted
 
         - name: Record when the new primary accepted writes
-          ansible.builtin.include_tasks: tasks/writable_marked.yml
+          ansible.builtin.include_tasks: tasks/common/mark_writable.yml
           when: promoted.events | length > 0
           vars:
             member: "{{ plan.candidate }}"
@@ -230,7 +230,7 @@
              + (cluster.receivers if repository_away else []) }}
 
     - name: Make sure that clients can commit
-      ansible.builtin.include_tasks: tasks/commits_resumed.yml
+      ansible.builtin.include_tasks: tasks/commits/resume_commits.yml
       vars:
         gone: "{{ absent }}"
 
@@ -275,7 +275,7 @@
             msg: "{{ completed.results | select('failed') | map(attribute='msg') }}"
 
     - name: Wait until standbys stream and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       vars:
         gone: "{{ absent }}"
 
@@ -291,7 +291,7 @@
         changed: true
 
     - name: Take a backup on the new timeline
-      ansible.builtin.include_tasks: tasks/backed_up.yml
+      ansible.builtin.include_tasks: tasks/common/take_first_backup.yml
 
     # After the backup, which has waited until WAL of the new timeline was archived.
     - name: Look for gaps in the archive
@@ -311,7 +311,7 @@
 
     # The outage began before this run, so it was not measured. But this run can prove that clients can write again.
     - name: Check that clients can write
-      ansible.builtin.include_tasks: tasks/service_proven.yml
+      ansible.builtin.include_tasks: tasks/common/prove_service.yml
       when: not nested
       vars:
         required_phases: "{{ ['t4', 't10', 't11'] if plan.candidate is defined else ['t10', 't11'] }}"

@@ -31,7 +31,7 @@
     status_shown: false
   tasks:
     - name: Read the cluster's status
-      ansible.builtin.import_tasks: tasks/status_read.yml
+      ansible.builtin.import_tasks: tasks/status/read_status.yml
 
 - name: Judge the status of each cluster
   # The control node judges. The first observer only lends its variables, so it may be unreachable.
@@ -42,7 +42,7 @@
     - name: Judge the cluster's status, or keep the error for the summary
       block:
         - name: Judge the cluster's status
-          ansible.builtin.import_tasks: tasks/status_judged.yml
+          ansible.builtin.import_tasks: tasks/status/judge_status.yml
       rescue:
         - name: Keep the error for the summary
           ansible.builtin.set_fact:
@@ -53,6 +53,6 @@
   gather_facts: false
   tasks:
     - name: Summarise the status of all clusters
-      ansible.builtin.import_tasks: tasks/fleet_summarised.yml
+      ansible.builtin.import_tasks: tasks/status/summarise_fleet.yml
       vars:
         fleet_state: summarised

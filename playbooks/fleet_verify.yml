@@ -11,6 +11,6 @@
       register: chosen
 
     - name: Verify all clusters and summarise the results
-      ansible.builtin.import_tasks: tasks/fleet_summarised.yml
+      ansible.builtin.import_tasks: tasks/status/summarise_fleet.yml
       vars:
         fleet_state: verified

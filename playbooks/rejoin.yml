@@ -10,7 +10,7 @@
   gather_facts: false
   tasks:
     - name: Wait until no earlier switchover pauses clients
-      ansible.builtin.include_tasks: tasks/hold_awaited.yml
+      ansible.builtin.include_tasks: tasks/switchover/await_resume.yml
       vars:
         gateway: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort | first | default(inventory_hostname) }}"
 
@@ -19,7 +19,7 @@
       register: cluster
 
     - name: Wait until an earlier switchover ends
-      ansible.builtin.include_tasks: tasks/move_awaited.yml
+      ansible.builtin.include_tasks: tasks/switchover/await_switchover.yml
       when: cluster.primary is none
 
     - name: Check that the cluster has exactly one primary
@@ -31,7 +31,7 @@
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
 
     - name: Check that the primary does not come from an unfinished restore
-      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+      ansible.builtin.include_tasks: tasks/restore/find_unfinished_restore.yml
 
     - name: Check that Patroni is not paused
       fraiseql.resilience.require:
@@ -43,7 +43,7 @@
         next_variables: {}
 
     - name: Check that the rejoin gives up no newer history
-      ansible.builtin.include_tasks: tasks/history_checked.yml
+      ansible.builtin.include_tasks: tasks/rejoin/check_history.yml
 
     # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing. The old primary of a
     # killed switchover streams, too, but its slots retain WAL.
@@ -97,7 +97,7 @@
             tasks_from: accounts.yml
 
         - name: Start Patroni on the restored member
-          ansible.builtin.include_tasks: tasks/engine_patroni/restored.yml
+          ansible.builtin.include_tasks: tasks/engine_patroni/start_restored.yml
 
     - name: Start Patroni on the primary
       ansible.builtin.systemd_service:
@@ -122,13 +122,13 @@
       when: reached.unreachable | default(false)
 
     - name: Check whether the host is already set up as a member
-      ansible.builtin.include_tasks: tasks/host_new.yml
+      ansible.builtin.include_tasks: tasks/new_host/detect_new_host.yml
 
     - name: Check that the setup replaces no files of other software
-      ansible.builtin.include_tasks: tasks/host_surveyed.yml
+      ansible.builtin.include_tasks: tasks/new_host/survey_host.yml
 
     - name: Make the member a standby of the primary
-      ansible.builtin.include_tasks: tasks/engine_{{ hostvars[observer].cluster.engine }}/rejoined.yml
+      ansible.builtin.include_tasks: tasks/engine_{{ hostvars[observer].cluster.engine }}/rejoin_member.yml
 
 - name: Find members that do not stream from the primary
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -173,7 +173,7 @@
     observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
   tasks:
     - name: Replace the data of the diverged member
-      ansible.builtin.include_tasks: tasks/engine_{{ hostvars[observer].cluster.engine }}/rebuilt.yml
+      ansible.builtin.include_tasks: tasks/engine_{{ hostvars[observer].cluster.engine }}/rebuild.yml
 
 - name: Restore redundancy and archiving after the rejoin
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -190,20 +190,20 @@
         silent_repositories: "{{ asked_again.witnesses | default([]) | selectattr('timeline', 'none') | map(attribute='name') }}"
 
     - name: Archive WAL to the returned repository host again
-      ansible.builtin.include_tasks: tasks/repository_returned.yml
+      ansible.builtin.include_tasks: tasks/rejoin/repair_repositories.yml
 
     - name: End the rejoin here in check mode
       ansible.builtin.meta: end_play
       when: ansible_check_mode
 
     - name: Restore the order in which members look for the primary
-      ansible.builtin.include_tasks: tasks/hanging_passed.yml
+      ansible.builtin.include_tasks: tasks/commits/reorder_senders.yml
       vars:
         all_back: true
         gone: &gone "{{ hostvars.localhost.rejoined.unreachable | union(hostvars.localhost.rejoined.refused) }}"
 
     - name: Wait until every member streams and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       vars:
         repository_lost: "{{ 1 not in (repositories.results | first).repositories or silent_repositories | length > 0 }}"
         gone: *gone
@@ -229,7 +229,7 @@
   gather_facts: false
   tasks:
     - name: Set up verification and monitoring on the new member
-      ansible.builtin.include_tasks: tasks/host_completed.yml
+      ansible.builtin.include_tasks: tasks/new_host/complete_host.yml
 
 - name: Sign the evidence of the rejoin
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -245,7 +245,7 @@
       when: not ansible_check_mode and cut_off | length > 0
 
     - name: Count the rows that this run has set aside
-      ansible.builtin.include_tasks: tasks/rows_counted.yml
+      ansible.builtin.include_tasks: tasks/rejoin/count_rows.yml
       when: not ansible_check_mode
 
     # The other members have rejoined by now. The advice is that of the member's own error.
@@ -296,8 +296,8 @@
       when: not hostvars.localhost.resilience_evidence.joined and not ansible_check_mode
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
     - name: Check that no acknowledged row has left the database
-      ansible.builtin.include_tasks: tasks/rows_accepted.yml
+      ansible.builtin.include_tasks: tasks/rejoin/require_accepted_loss.yml
       when: not hostvars.localhost.resilience_evidence.joined and not ansible_check_mode

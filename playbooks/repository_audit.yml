@@ -28,7 +28,7 @@
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
   tasks:
     - name: Audit the bucket of repository 2
-      ansible.builtin.include_tasks: tasks/repository_audited.yml
+      ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
       vars:
         audit_window: "{{ hostvars[repository].window | default({}) }}"
 

@@ -18,7 +18,7 @@
     unchecked: {name: repository_was_checked, verdict: unknown, reason: pgBackRest reported nothing about repository 2}
   tasks:
     - name: Find the damaged objects of repository 2
-      ansible.builtin.include_tasks: tasks/repository_audited.yml
+      ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
 
     - name: Check that resilience_repository_before is set
       fraiseql.resilience.require:
@@ -68,7 +68,7 @@
       when: not ansible_check_mode
 
     - name: Check repository 2 for damaged objects again
-      ansible.builtin.include_tasks: tasks/repository_audited.yml
+      ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
       when: not ansible_check_mode
 
     - name: Read the recovery window of the repositories
@@ -103,7 +103,7 @@
       when: not ansible_check_mode and not hostvars.localhost.resilience_evidence.joined
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
     - name: Check that the backups and WAL of repository 2 are complete
       fraiseql.resilience.require:

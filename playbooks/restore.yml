@@ -11,7 +11,7 @@
   gather_facts: false
   tasks:
     - name: Set up the observer if its host is new
-      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      ansible.builtin.include_tasks: tasks/restore/replace_host.yml
       vars:
         host_function: observer
         host_role: observer
@@ -29,10 +29,10 @@
       register: cluster
 
     - name: Choose the member to restore
-      ansible.builtin.include_tasks: tasks/restore_chosen.yml
+      ansible.builtin.include_tasks: tasks/restore/plan_restore.yml
 
     - name: Archive the newest WAL of the primary
-      ansible.builtin.include_tasks: tasks/time_archived.yml
+      ansible.builtin.include_tasks: tasks/restore/archive_wal.yml
       when: cluster.primary is not none and not ansible_check_mode
 
     # These are lists, because a group would keep the hosts of an earlier restore in the same run.
@@ -48,7 +48,7 @@
   gather_facts: false
   tasks:
     - name: Set up pgBackRest if the repository host is new
-      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      ansible.builtin.include_tasks: tasks/restore/replace_host.yml
       vars:
         host_function: repository
         host_role: pgbackrest
@@ -59,7 +59,7 @@
   any_errors_fatal: true
   tasks:
     - name: Set up PostgreSQL if the host is new
-      ansible.builtin.include_tasks: tasks/host_prepared.yml
+      ansible.builtin.include_tasks: tasks/restore/prepare_member.yml
       vars:
         engine: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].cluster.engine }}"
 
@@ -85,7 +85,7 @@
         silent: "{{ prepared | rejectattr('descriptor.stat', 'defined') | map(attribute='inventory_hostname') }}"
 
     - name: Check that the restore can reach its target
-      ansible.builtin.include_tasks: tasks/restore_promised.yml
+      ansible.builtin.include_tasks: tasks/restore/check_restore.yml
 
     - name: Check the disk space, repository and target of the restore
       fraiseql.resilience.pgbackrest_restore: &request
@@ -119,7 +119,7 @@
       when: not (hostvars[item].new_host and ansible_check_mode)
 
     - name: Show the plan of the restore
-      ansible.builtin.include_tasks: tasks/restore_shown.yml
+      ansible.builtin.include_tasks: tasks/restore/show_plan.yml
 
     - name: End the restore here in check mode
       ansible.builtin.meta: end_play
@@ -130,7 +130,7 @@
       when: not hostvars.localhost.resilience_evidence.joined and cluster.primary is not none
       block:
         - name: Start probe clients that measure the outage
-          ansible.builtin.include_tasks: tasks/clients_watched.yml
+          ansible.builtin.include_tasks: tasks/common/start_probe.yml
           vars:
             patience_seconds: 3
       rescue:
@@ -147,7 +147,7 @@
           along timeline {{ window.target.timeline }}, {{ (planned.size / 1048576) | round | int }} MB
 
     - name: Pause Patroni so that it does not fail over
-      ansible.builtin.include_tasks: tasks/engine_patroni/paused.yml
+      ansible.builtin.include_tasks: tasks/engine_patroni/pause.yml
       when: cluster.engine == 'patroni'
 
     # In check mode, the following plays have no hosts.
@@ -206,7 +206,7 @@
         running: >-
           {{ restore.members | map('extract', hostvars) | rejectattr('stopped.verdict', 'defined') | map(attribute='inventory_hostname') }}
 
-    # For tasks/unfinished_restore.yml. That mark is removed before any member serves clients, so a stale target is never advised.
+    # For tasks/restore/find_unfinished_restore.yml. That mark is removed before any member serves clients, so a stale target is never advised.
     - name: Record the restore's target, or report why not
       block:
         - name: Write the restore's target into the fence mark of the restored member
@@ -231,7 +231,7 @@
               {{ marked.results | select('failed') | map(attribute='msg') | join('; ') }}
 
     - name: Fence a lost region
-      ansible.builtin.include_tasks: tasks/region_given_up.yml
+      ansible.builtin.include_tasks: tasks/restore/fence_region.yml
 
     # Recovery would stop at a repository that cannot say whether it has more WAL, and archiving would wait for it at each segment.
     - name: Stop using repositories that cannot be read
@@ -243,7 +243,7 @@
       loop: "{{ restore.members | product(promised.left_out) }}"
 
     - name: Copy missing WAL from pg_receivewal to the restored member
-      ansible.builtin.include_tasks: tasks/received_wal_restored.yml
+      ansible.builtin.include_tasks: tasks/restore/restore_received_wal.yml
 
     - name: Restore the member's data from the repository
       fraiseql.resilience.pgbackrest_restore:
@@ -251,7 +251,7 @@
       delegate_to: "{{ restore.member }}"
 
     - name: Replay WAL up to the restore target and accept writes
-      ansible.builtin.include_tasks: tasks/restore_recovered.yml
+      ansible.builtin.include_tasks: tasks/restore/recover.yml
 
 # An earlier state can lack these roles, or have their old passwords. Then neither a standby nor the observer could log in.
 - name: Update the collection's PostgreSQL roles in the restored data
@@ -285,7 +285,7 @@
   gather_subset: ["!all", "!min", distribution]
   tasks:
     - name: Start Patroni on the restored member
-      ansible.builtin.include_tasks: tasks/engine_patroni/restored.yml
+      ansible.builtin.include_tasks: tasks/engine_patroni/start_restored.yml
 
 - name: Build the other members from the repository
   hosts: "{{ hostvars.localhost.restoring.others | default([]) }}"
@@ -337,7 +337,7 @@
   gather_facts: false
   tasks:
     - name: Set up HAProxy and PgBouncer if the gateway is new
-      ansible.builtin.include_tasks: tasks/host_replaced.yml
+      ansible.builtin.include_tasks: tasks/restore/replace_host.yml
       vars:
         host_function: gateway
         host_role: gateway
@@ -355,16 +355,16 @@
         absent: "{{ restore.given_up | map(attribute='name') + restore.removed }}"
 
     - name: Make sure that clients can commit
-      ansible.builtin.include_tasks: tasks/commits_resumed.yml
+      ansible.builtin.include_tasks: tasks/commits/resume_commits.yml
       vars:
         gone: "{{ absent + (cluster.receivers if repository_lost else []) }}"
 
     - name: Archive WAL to the new repository host
-      ansible.builtin.include_tasks: tasks/restore_repository_begun.yml
+      ansible.builtin.include_tasks: tasks/restore/start_repository.yml
       when: repository_host == 'new'
 
     - name: Wait until standbys stream and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       vars:
         gone: "{{ absent }}"
 
@@ -385,7 +385,7 @@
             var: probe_prepared.msg
 
     - name: Take a backup on the new timeline
-      ansible.builtin.include_tasks: tasks/backed_up.yml
+      ansible.builtin.include_tasks: tasks/common/take_first_backup.yml
 
     - name: Store in a variable which new hosts lack a part of their setup
       ansible.builtin.set_fact:
@@ -402,12 +402,12 @@
   gather_facts: false
   tasks:
     - name: Set up timers, verification and monitoring on the new host
-      ansible.builtin.include_tasks: tasks/host_completed.yml
+      ansible.builtin.include_tasks: tasks/new_host/complete_host.yml
 
 - name: Judge the restore
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   tasks:
     - name: Check the result of the restore unless a drill does it
-      ansible.builtin.include_tasks: tasks/restore_judged.yml
+      ansible.builtin.include_tasks: tasks/restore/judge_restore.yml
       when: not hostvars.localhost.resilience_evidence.joined

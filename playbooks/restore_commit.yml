@@ -14,7 +14,7 @@
       register: cluster
 
     - name: Check that the old data are not the only way back
-      ansible.builtin.include_tasks: tasks/unfinished_restore.yml
+      ansible.builtin.include_tasks: tasks/restore/find_unfinished_restore.yml
 
 - name: Remove old data that an earlier restore kept on the members
   hosts: "resilience_members_{{ resilience_cluster | default('') }}"
@@ -52,4 +52,4 @@
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

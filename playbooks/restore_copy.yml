@@ -44,11 +44,11 @@
           register: cluster
 
         - name: Extend the recovery window until now
-          ansible.builtin.include_tasks: tasks/time_archived.yml
+          ansible.builtin.include_tasks: tasks/restore/archive_wal.yml
           when: cluster.primary is not none and not ansible_check_mode
 
         - name: Check that the recovery window includes the time of the copy
-          ansible.builtin.include_tasks: tasks/target_judged.yml
+          ansible.builtin.include_tasks: tasks/restore/check_target.yml
           vars:
             asked: "{{ resilience_copy_host }}"
             restore:

@@ -54,7 +54,7 @@
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
 
     - name: Restore each table beside the current table
-      ansible.builtin.import_tasks: tasks/table_restored.yml
+      ansible.builtin.import_tasks: tasks/restore_table/restore_tables.yml
 
     - name: Show the plan to restore the tables
       ansible.builtin.debug:
@@ -90,7 +90,7 @@
           register: sealed
 
         - name: Copy the evidence to the repository host
-          ansible.builtin.import_tasks: tasks/evidence_copies.yml
+          ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
         - name: Show the comparison and the SQL that merges or swaps the tables
           ansible.builtin.debug:

@@ -93,7 +93,7 @@
       register: cluster
 
     - name: Start the probe clients that write to the cluster
-      ansible.builtin.include_tasks: tasks/clients_watched.yml
+      ansible.builtin.include_tasks: tasks/common/start_probe.yml
       when: not nested and not ansible_check_mode
 
 - name: Trust the new certificate authority beside the old one
@@ -113,7 +113,7 @@
 
     # Reload the services even if no file changed: a run that was killed may have written the files without a reload.
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/certificates_read.yml
+      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
 
 - name: Install the new certificates on one host after the other
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -145,10 +145,10 @@
         key: "{{ directory }}/host.key"
 
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/certificates_read.yml
+      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
 
     - name: Check which certificate each service of the host presents
-      ansible.builtin.include_tasks: tasks/certificates_shown.yml
+      ansible.builtin.include_tasks: tasks/rotate_certificates/check_certificates.yml
 
 - name: Stop trusting the old certificate authority
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -213,10 +213,10 @@
       changed_when: false
 
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/certificates_read.yml
+      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
 
     - name: Check that the new authority signed each service's certificate
-      ansible.builtin.include_tasks: tasks/certificates_shown.yml
+      ansible.builtin.include_tasks: tasks/rotate_certificates/check_certificates.yml
 
 - name: Check that no client failed while the certificates changed
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -225,11 +225,11 @@
     nested: *nested
   tasks:
     - name: Wait until standbys stream and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       when: not ansible_check_mode
 
     - name: Check the rotation's result unless a drill does it
-      ansible.builtin.include_tasks: tasks/judged.yml
+      ansible.builtin.include_tasks: tasks/common/judge.yml
       when: not nested and not ansible_check_mode
       vars:
         outage_expected: false

@@ -85,7 +85,7 @@
   gather_facts: false
   tasks:
     - name: Start the probe clients that write to the cluster
-      ansible.builtin.include_tasks: tasks/clients_watched.yml
+      ansible.builtin.include_tasks: tasks/common/start_probe.yml
       when: not ansible_check_mode
 
 # If this run is killed, each login that a member's files name already works.
@@ -97,7 +97,7 @@
     observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
   tasks:
     - name: Create the login roles that the members will use
-      ansible.builtin.include_tasks: tasks/logins_created.yml
+      ansible.builtin.include_tasks: tasks/common/create_logins.yml
       when: not ansible_check_mode and inventory_hostname == hostvars[observer].cluster.primary
 
     - name: Write the new password file for replication
@@ -133,7 +133,7 @@
     is_member: "{{ inventory_hostname in groups['resilience_members_' ~ resilience_cluster] }}"
   tasks:
     - name: Find clients that still use an earlier password
-      ansible.builtin.include_tasks: tasks/passwords_used.yml
+      ansible.builtin.include_tasks: tasks/rotate_passwords/find_old_logins.yml
       when: not ansible_check_mode
 
 - name: Refuse the earlier passwords
@@ -145,7 +145,7 @@
     in_use: "{{ groups[resilience_cluster] | map('extract', hostvars) | map(attribute='passwords_used', default=[]) | flatten | unique }}"
   tasks:
     - name: Refuse the earlier passwords, and check that every server refuses them
-      ansible.builtin.include_tasks: tasks/passwords_refused.yml
+      ansible.builtin.include_tasks: tasks/rotate_passwords/try_old_passwords.yml
       when: not ansible_check_mode
 
 - name: Check that no client failed while the passwords changed
@@ -162,11 +162,11 @@
       when: ansible_check_mode
 
     - name: Wait until standbys stream and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       when: not ansible_check_mode
 
     - name: Check the result of the password rotation and sign its evidence
-      ansible.builtin.include_tasks: tasks/judged.yml
+      ansible.builtin.include_tasks: tasks/common/judge.yml
       when: not ansible_check_mode
       vars:
         outage_expected: false

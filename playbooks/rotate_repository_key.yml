@@ -224,7 +224,7 @@
     observer: "{{ groups.resilience_key_repositories | first }}"
   tasks:
     - name: Create the login roles that the repository host will use
-      ansible.builtin.include_tasks: tasks/logins_created.yml
+      ansible.builtin.include_tasks: tasks/common/create_logins.yml
 
 - name: Create repositories for the new encryption key
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -437,7 +437,7 @@
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
     - name: Check that the key rotation passed
       fraiseql.resilience.require:

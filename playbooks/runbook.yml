@@ -30,7 +30,7 @@
       register: told
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
       when: wanted == 'run'
 
     - name: Pass the runbook's result to the next AWX workflow node

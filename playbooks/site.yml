@@ -85,7 +85,7 @@
 
     # Before the first backup, which would otherwise contain the earlier values of ALTER SYSTEM.
     - name: Move an adopted cluster to the collection's replication and archive
-      ansible.builtin.include_tasks: tasks/adoption_handover.yml
+      ansible.builtin.include_tasks: tasks/site/hand_over.yml
       when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
 - name: Take the first backups of the cluster
@@ -234,7 +234,7 @@
   any_errors_fatal: true
   tasks:
     - name: Complete the adoption of the cluster
-      ansible.builtin.include_tasks: tasks/adoption_ended.yml
+      ansible.builtin.include_tasks: tasks/site/end_adoption.yml
       when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
     # With --diff, the diffs push the first output of the plan off the screen.
@@ -264,7 +264,7 @@
           - {dest: "{{ __resilience_layout_file }}", content: "{{ __resilience_layout | to_json }}\n"}
 
     - name: Protect commits again if a recovery let them go on without a standby
-      ansible.builtin.include_tasks: tasks/commits_updated.yml
+      ansible.builtin.include_tasks: tasks/commits/update_protection.yml
       vars:
         observers: ["{{ inventory_hostname }}"]
       when: not ansible_check_mode and resilience_ha_engine == 'manual'

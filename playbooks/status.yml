@@ -17,7 +17,7 @@
       gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) }}"
   tasks:
     - name: Read the cluster's status
-      ansible.builtin.import_tasks: tasks/status_read.yml
+      ansible.builtin.import_tasks: tasks/status/read_status.yml
 
 - name: Show the cluster's status
   hosts: localhost
@@ -25,13 +25,13 @@
   vars: *cluster
   tasks:
     - name: Check whether each standby could serve as primary
-      ansible.builtin.import_tasks: tasks/serving_read.yml
+      ansible.builtin.import_tasks: tasks/common/read_missing_libraries.yml
       vars:
         serving_members: >-
           {{ status_hosts.observers | map('extract', hostvars) | map(attribute='status_read.cluster.members', default=[]) | flatten }}
 
     - name: Judge and show the cluster's status
-      ansible.builtin.import_tasks: tasks/status_judged.yml
+      ansible.builtin.import_tasks: tasks/status/judge_status.yml
 
     - name: Write the cluster's status to a file
       ansible.builtin.copy:

@@ -27,7 +27,7 @@
         next_variables: {resilience_accept_unheld: "the primary has to move"}
 
     - name: Wait until no earlier switchover pauses clients
-      ansible.builtin.include_tasks: tasks/hold_awaited.yml
+      ansible.builtin.include_tasks: tasks/switchover/await_resume.yml
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -36,7 +36,7 @@
       register: cluster
 
     - name: Wait until an earlier switchover ends
-      ansible.builtin.include_tasks: tasks/move_awaited.yml
+      ansible.builtin.include_tasks: tasks/switchover/await_switchover.yml
       when: cluster.primary is none
 
     # A killed run may have stopped the old primary after the switchover. This run finishes that switchover, and starts no other one.
@@ -80,10 +80,10 @@
           when: cluster.primary is not none and not ansible_check_mode
 
         - name: Choose the member to promote
-          ansible.builtin.include_tasks: tasks/switchover_planned.yml
+          ansible.builtin.include_tasks: tasks/switchover/plan_switchover.yml
 
         - name: Add the member to promote to the plan in AWX
-          ansible.builtin.include_tasks: tasks/awx_candidate.yml
+          ansible.builtin.include_tasks: tasks/common/awx_candidate.yml
           when: ansible_check_mode and hostvars.localhost.awx_move is defined
 
         - name: End the switchover here in check mode
@@ -92,7 +92,7 @@
 
         # Start the clients only now, because a refused switchover would leave them running.
         - name: Start the probe clients that write to the cluster
-          ansible.builtin.include_tasks: tasks/clients_watched.yml
+          ansible.builtin.include_tasks: tasks/common/start_probe.yml
 
         - name: Record when the switchover was decided
           fraiseql.resilience.rto_timer:
@@ -100,7 +100,7 @@
             detail: "{{ plan.msg }}"
 
         - name: Prepare the primary and the chosen standby for the switchover
-          ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/switchover_armed.yml
+          ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/arm_switchover.yml
 
         - name: Record when the switchover started
           fraiseql.resilience.rto_timer:
@@ -108,10 +108,10 @@
             detail: "clients will be held at {{ gateway }}"
 
         - name: Pause clients at the gateway while the primary moves
-          ansible.builtin.include_tasks: tasks/switchover_held.yml
+          ansible.builtin.include_tasks: tasks/switchover/hold_clients.yml
 
         - name: Wait until the primary has moved and the old primary streams
-          ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/switchover_ended.yml
+          ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/end_switchover.yml
 
     # A run that finishes an earlier switchover has no plan.
     - name: Store in a variable what the new primary has to do without
@@ -119,16 +119,16 @@
         absent: "{{ cluster.members | selectattr('standing', '==', 'unseen') | map(attribute='name') if earlier is changed else plan.absent }}"
 
     - name: Connect the standbys to the new primary
-      ansible.builtin.include_tasks: tasks/hanging_passed.yml
+      ansible.builtin.include_tasks: tasks/commits/reorder_senders.yml
       vars: &gone
         gone: "{{ absent }}"
 
     - name: Wait until standbys stream and archiving works
-      ansible.builtin.include_tasks: tasks/protected_again.yml
+      ansible.builtin.include_tasks: tasks/common/await_redundancy.yml
       vars: *gone
 
     - name: Check the result of the switchover unless a drill does it
-      ansible.builtin.include_tasks: tasks/judged.yml
+      ansible.builtin.include_tasks: tasks/common/judge.yml
       when: not nested and earlier is not changed
       vars:
         outage_expected: false
@@ -139,7 +139,7 @@
              | map('regex_replace', '$', ', which did not wait at the gateway') | list + plan.not_tested | default([]) }}
 
     - name: Check that clients can write, and sign the evidence
-      ansible.builtin.include_tasks: tasks/service_proven.yml
+      ansible.builtin.include_tasks: tasks/common/prove_service.yml
       when: not nested and earlier is changed
       vars:
         required_phases: *phases

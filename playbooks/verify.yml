@@ -152,7 +152,7 @@
           register: sealed
 
         - name: Copy the evidence to the repository host
-          ansible.builtin.import_tasks: tasks/evidence_copies.yml
+          ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
         - name: Show the result of the backup's verification
           ansible.builtin.debug:

@@ -48,7 +48,7 @@
   ignore_unreachable: true
   tasks:
     - name: Read the records of the observer
-      ansible.builtin.include_tasks: ../tasks/incident_collected.yml
+      ansible.builtin.include_tasks: ../tasks/incident/collect_records.yml
       vars:
         period: "{{ hostvars.localhost.collected }}"
       when: resilience_incident_mode | default('shown') == 'closed'
@@ -75,7 +75,7 @@
          + (['Alertmanager did not answer, so it is unknown who acknowledged alerts'] if monitored and not silences else []) }}
   tasks:
     - name: Read the evidence of the operations during the incident
-      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: ../tasks/common/copy_evidence.yml
       vars:
         copies_state: read
         copies_operations: ["*"]
@@ -192,7 +192,7 @@
         - not ansible_check_mode
       block:
         - name: Raise the alert IncidentNeedsHelp
-          ansible.builtin.include_tasks: ../tasks/incident_called.yml
+          ansible.builtin.include_tasks: ../tasks/incident/call_for_help.yml
       rescue:
         - name: Report why Alertmanager did not accept the alert
           ansible.builtin.debug:

@@ -10,7 +10,7 @@
   gather_facts: false
   tasks:
     - name: Check that the operation is confirmed and approved
-      ansible.builtin.include_tasks: ../tasks/begin.yml
+      ansible.builtin.include_tasks: ../tasks/common/authorize.yml
 
 # With a --limit that excludes localhost, Ansible skips the play above. Then this play runs on any remaining host, and refuses the
 # operation.

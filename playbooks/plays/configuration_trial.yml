@@ -6,7 +6,7 @@
   gather_facts: false
   tasks:
     - name: Record the Git commit of the inventory
-      ansible.builtin.include_tasks: ../tasks/inventory_committed.yml
+      ansible.builtin.include_tasks: ../tasks/configure/record_inventory.yml
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -31,10 +31,10 @@
         next_playbook: "{{ cluster.hazards | map(attribute='playbook') | first | default('detect') }}"
 
     - name: Group the hosts in the order of the configuration change
-      ansible.builtin.include_tasks: ../tasks/configure_ordered.yml
+      ansible.builtin.include_tasks: ../tasks/configure/order_hosts.yml
 
     - name: Start the probe clients that write to the cluster
-      ansible.builtin.include_tasks: ../tasks/clients_watched.yml
+      ansible.builtin.include_tasks: ../tasks/common/start_probe.yml
       when: not ansible_check_mode
 
 # A file with an error is refused here, before any host has changed. Hosts whose files stay the same are left out later.
@@ -49,21 +49,21 @@
     observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
   tasks:
     - name: Find the roles that configure the host
-      ansible.builtin.include_tasks: ../tasks/configure_roles.yml
+      ansible.builtin.include_tasks: ../tasks/configure/choose_roles.yml
 
     - name: Check the host's new configuration without writing it
-      ansible.builtin.include_tasks: ../tasks/configure_planned.yml
+      ansible.builtin.include_tasks: ../tasks/configure/plan_change.yml
 
     - name: Plan the restarts that the new configuration needs
-      ansible.builtin.include_tasks: ../tasks/configure_restarts.yml
+      ansible.builtin.include_tasks: ../tasks/configure/plan_restarts.yml
       when: configure_refused is not defined and 'postgresql' in configure_roles
 
     - name: Show what was changed by hand on the host
-      ansible.builtin.include_tasks: ../tasks/configure_drift.yml
+      ansible.builtin.include_tasks: ../tasks/configure/show_drift.yml
       when: ansible_check_mode and configure_roles | intersect(['postgresql', 'gateway']) | length > 0
 
     - name: Report to monitoring which hosts differ from the inventory
-      ansible.builtin.include_tasks: ../tasks/configure_reported.yml
+      ansible.builtin.include_tasks: ../tasks/configure/report_drift.yml
       run_once: true
       when: ansible_check_mode and resilience_configure_report | default(false) | bool
 
@@ -94,7 +94,7 @@
     restarts: "{{ inventory_hostname in (postgresql_restart_plan | default({})).now | default([]) }}"
   tasks:
     - name: Configure the host unless the change failed on another host
-      ansible.builtin.include_tasks: ../tasks/configure_host.yml
+      ansible.builtin.include_tasks: ../tasks/configure/change_host.yml
       when: >-
         not ansible_check_mode and (ansible_facts.resilience_differs | default(false) or restarts) and (refusals + lost) | length == 0
 
@@ -104,7 +104,7 @@
   vars: *run
   tasks:
     - name: Keep or undo the configuration change on the host
-      ansible.builtin.include_tasks: ../tasks/configure_ended.yml
+      ansible.builtin.include_tasks: ../tasks/configure/keep_or_undo.yml
       vars:
         refused: "{{ refusals + lost | map('regex_replace', '$', ' does not answer') }}"
       when: not ansible_check_mode
@@ -115,7 +115,7 @@
   vars: *run
   tasks:
     - name: Check that no client failed, and sign the evidence of the change
-      ansible.builtin.include_tasks: ../tasks/judged.yml
+      ansible.builtin.include_tasks: ../tasks/common/judge.yml
       when: not ansible_check_mode
       vars:
         outage_expected: false

@@ -16,7 +16,7 @@
       register: confirmed
 
     - name: Group the cluster's hosts by function
-      ansible.builtin.import_tasks: ../tasks/grouped.yml
+      ansible.builtin.import_tasks: ../tasks/common/group_hosts.yml
 
 - name: Check that --limit does not exclude localhost
   # As in begin.yml.

@@ -24,7 +24,7 @@
   tasks:
     - name: Check whether the cluster runs as the inventory describes it
       ansible.builtin.include_tasks:
-        file: ../tasks/site_running.yml
+        file: ../tasks/site/check_running.yml
         apply:
           delegate_to: "{{ observer }}"
       when: not ansible_check_mode and inventory_hostname == asks and ruled_out | length == 0
@@ -43,10 +43,10 @@
       when: obstacle | length == 0
       block:
         - name: Find the roles that configure the host
-          ansible.builtin.include_tasks: ../tasks/configure_roles.yml
+          ansible.builtin.include_tasks: ../tasks/configure/choose_roles.yml
 
         - name: Check the new files of the host's services
-          ansible.builtin.include_tasks: ../tasks/configure_written.yml
+          ansible.builtin.include_tasks: ../tasks/configure/write_configuration.yml
 
         - name: Store in a variable which files get a new content
           ansible.builtin.set_fact:
@@ -63,7 +63,7 @@
     revised: "{{ changing | map('extract', hostvars, 'resilience_cluster') | unique }}"
   tasks:
     - name: Begin the configuration change
-      ansible.builtin.include_tasks: ../tasks/site_revised.yml
+      ansible.builtin.include_tasks: ../tasks/site/group_changed_hosts.yml
       when: inventory_hostname in changing[:1]
 
 - name: Change the configuration, so that the hosts undo a bad change

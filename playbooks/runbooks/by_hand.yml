@@ -63,7 +63,7 @@
     book: "{{ lookup('fraiseql.resilience.runbook', playbook_dir ~ '/' ~ resilience_scenario) }}"
   tasks:
     - name: Run the commands of each step of the runbook
-      ansible.builtin.include_tasks: ../tasks/followed_by_hand.yml
+      ansible.builtin.include_tasks: ../practice/tasks/follow_by_hand.yml
 
     - name: Check that the runbook passed
       fraiseql.resilience.require:

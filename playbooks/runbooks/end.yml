@@ -39,7 +39,7 @@
       delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
 
     - name: Copy the evidence to the repository host
-      ansible.builtin.import_tasks: ../tasks/evidence_copies.yml
+      ansible.builtin.import_tasks: ../tasks/common/copy_evidence.yml
 
     - name: Check that the runbook succeeded on every host
       fraiseql.resilience.require:
@@ -51,4 +51,4 @@
         changed: true
 
     - name: Check that no acknowledged row has left the database
-      ansible.builtin.include_tasks: ../tasks/rows_accepted.yml
+      ansible.builtin.include_tasks: ../tasks/rejoin/require_accepted_loss.yml

@@ -15,7 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, library
 
 #: Playbooks for scenarios whose drill needs its own way to judge.
-DRILLS = catalogue.TOP / "playbooks" / "drills"
+DRILLS = catalogue.TOP / "playbooks" / "practice" / "drills"
 #: Playbooks that create a fault, follow the procedure, and verify the result.
 PLAYED = ("inject.yml", "respond.yml", "verify.yml")
 #: Runbooks for hosts that not every cluster has, with the reason. Their drills run only by name.

@@ -40,7 +40,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks impor
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Result
 
 #: Playbook that creates the fault. Its output must not reach the screen.
-MADE = "fraiseql.resilience.trainings.made"
+MADE = "fraiseql.resilience.practice.training.inject_fault"
 #: Statistic in which that playbook returns the host and name of each fault.
 FAULTS = "resilience_training_faults"
 #: Seconds after which the creation of the fault, and the verification, are stopped.

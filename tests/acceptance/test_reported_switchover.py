@@ -24,7 +24,7 @@ from witness import Witness
 
 OUTAGE_SECONDS = 10
 #: The task before the hold, when all checks have passed and both members are armed; and the tasks after the hold.
-ARMED, RELEASED = "Record when the switchover started", ("switchover_ended", "Report why the old primary")
+ARMED, RELEASED = "Record when the switchover started", ("end_switchover", "Report why the old primary")
 #: A logical consumer that keeps its connection alive, and confirms nothing.
 CONSUMER = """
 import psycopg2.extras, time
@@ -286,7 +286,7 @@ def test_the_next_run_finishes_a_killed_switchover(pair: Pair, bench: Bench, pla
     lab = pair.lab
     with receiver_is_off(pair), Witness(lab, bench.gateway(), interval=0.05, patience=35) as witness:
         run = Run(lab, tmp_path)
-        assert run.until("switchover_ended"), run.said
+        assert run.until("end_switchover"), run.said
         run.process.kill()
         run.process.wait()
         witness.await_acks(20, since=time.monotonic())

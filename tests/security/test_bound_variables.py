@@ -23,7 +23,10 @@ is_bound = declared().is_bound
 def operations() -> list[tuple[str, Path]]:
     """Return each playbook that needs an approval, with its operation."""
     begun = [path for path in PLAYBOOKS.glob("*.yml") if BEGIN in path.read_text(encoding="utf-8")]
-    return [*((path.stem, path) for path in begun), *(("drill", path) for path in (PLAYBOOKS / "drills").glob("*.yml"))]
+    return [
+        *((path.stem, path) for path in begun),
+        *(("drill", path) for path in (PLAYBOOKS / "practice" / "drills").glob("*.yml")),
+    ]
 
 
 def test_each_playbook_that_asks_for_an_approval_declares_it() -> None:
@@ -88,7 +91,7 @@ def test_all_operations_with_an_approval_are_found() -> None:
 
 def test_each_approved_operation_spends_its_approval() -> None:
     """Otherwise, the same approval would be valid for the next run, too."""
-    seal = re.compile(r"state: sealed|configuration_trial|tasks/(?:(?:restore_)?judged|service_proven)[.]yml")
+    seal = re.compile(r"state: sealed|configuration_trial|/(?:judge|judge_restore|prove_service)[.]yml")
     alone = {operation: path.read_text(encoding="utf-8") for operation, path in operations() if operation != "drill"}
     unsealed = [operation for operation, text in alone.items() if not seal.search(text)]
     assert unsealed == []

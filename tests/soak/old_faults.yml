@@ -53,7 +53,7 @@ switchover_reader_blocks_replay:
 switchover_hanging_store:
   finding: "outage: .* during (switchover|failback)"
   edits:
-    - file: playbooks/tasks/switchover_planned.yml
+    - file: playbooks/tasks/switchover/plan_switchover.yml
       old: "serving_repositories: true"
       new: "serving_repositories: false"
     - file: roles/replication/files/gateway_word.py

@@ -31,7 +31,10 @@ COLLECTION = "fraiseql.resilience"
 ROLES = sorted(path for path in (TOP / "roles").glob("*") if path.is_dir())
 MODULES = sorted(path for path in (TOP / "plugins" / "modules").glob("*.py") if path.stem != "__init__")
 PLAYBOOKS = sorted(
-    path for one in ("playbooks", "playbooks/drills") for path in (TOP / one).glob("*.yml") if path.suffixes == [".yml"]
+    path
+    for one in ("playbooks", "playbooks/practice/drills")
+    for path in (TOP / one).glob("*.yml")
+    if path.suffixes == [".yml"]
 )
 #: Files that a user's machine needs. The other files of the repository may be missing there.
 RUNS = ("meta", "plugins", "roles", "playbooks")
@@ -39,10 +42,10 @@ RUNS = ("meta", "plugins", "roles", "playbooks")
 DESTRUCTIVE = {
     "configure", "switchover", "failover", "failback", "rejoin", "restore", "restore_commit", "repository_restore",
     "controls", "retire_repository_key", "rotate_certificates", "rotate_passwords",
-    "rotate_repository_key", "trainings/started", "adoption_undo",
+    "rotate_repository_key", "practice/training/start_training", "adoption_undo",
 } | {
-    f"drills/{path.stem}"
-    for path in (TOP / "playbooks" / "drills").glob("*.yml")
+    f"practice/drills/{path.stem}"
+    for path in (TOP / "playbooks" / "practice" / "drills").glob("*.yml")
     if path.stem not in ("begin", "unknown")
 }  # fmt: skip
 #: Keys of a play or a block that contain a list of tasks.
@@ -283,12 +286,23 @@ def test_no_task_waits_for_input_or_ignores_errors(path: Path) -> None:
 def test_task_files_include_no_file_whose_name_a_playbook_has() -> None:
     """Ansible looks for an included file beside the playbook first, and would include the playbook."""
     playbooks = {path.name for path in (TOP / "playbooks").rglob("*.yml") if "tasks" not in path.parts}
-    files = list((TOP / "playbooks/tasks").rglob("*.yml"))
+    files = list((TOP / "playbooks").glob("**/tasks/**/*.yml"))
     included = {
         name for path in files for name in re.findall(r"include_tasks: (\S+)", path.read_text(encoding="utf-8"))
     }
     assert len(included) > 10
     assert not included & playbooks
+
+
+def test_each_included_file_exists() -> None:
+    """Ansible looks for the file of include_tasks only when it runs that task, which may be in a disaster."""
+    missing = []
+    for path in task_files():
+        for given in (task[key] for task in tasks_of(load(path)) for key in TAKES_IN if key in task):
+            name = given["file"] if isinstance(given, dict) else given
+            if not name.startswith("{{") and not any(path.parent.glob(re.sub(r"{{.*?}}", "*", name))):
+                missing.append(f"{path.relative_to(TOP)}: {name}")
+    assert missing == []
 
 
 def test_output_of_commands_contains_no_text_of_the_login() -> None:

@@ -1,5 +1,5 @@
 ---
 - name: Drill the loss of data
-  ansible.builtin.import_playbook: fraiseql.resilience.drills.data_loss
+  ansible.builtin.import_playbook: fraiseql.resilience.practice.drills.data_loss
   vars:
     resilience_scenario: data_loss

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop the health agent and its socket on a standby
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: agent_down
         host: "{{ standby }}"

@@ -34,7 +34,7 @@
       check_mode: false
 
     - name: Check that every health agent answers and the cluster is healthy
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: every_agent_answers

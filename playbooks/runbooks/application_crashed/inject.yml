@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop the application on one host
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: application_crashed
         host: "{{ groups['resilience_applications_' ~ resilience_cluster] | last }}"

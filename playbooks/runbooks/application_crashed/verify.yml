@@ -42,7 +42,7 @@
       check_mode: false
 
     - name: Check that the application is ready and the cluster is healthy
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: the_application_is_ready

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Reject the application in pg_hba.conf of the primary
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: application_locked_out
         host: "{{ cluster.primary }}"

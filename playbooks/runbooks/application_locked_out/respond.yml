@@ -60,7 +60,7 @@
       ansible.builtin.meta: flush_handlers
 
     - name: Reload PostgreSQL even if pg_hba.conf did not change
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ inventory_hostname }}"
         statement: SELECT pg_reload_conf()

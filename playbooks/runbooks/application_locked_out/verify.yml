@@ -19,7 +19,7 @@
       {{ found }}
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: Read the rules in pg_hba.conf of each member
       ansible.builtin.include_tasks: tasks/look.yml
@@ -28,12 +28,12 @@
         loop_var: member
 
     - name: Log in as an application at gateways and members
-      ansible.builtin.include_tasks: ../../tasks/application_session.yml
+      ansible.builtin.include_tasks: ../../tasks/common/try_application_login.yml
       vars:
         members: "{{ seen }}"
 
     - name: Check that applications can log in and pg_hba.conf has no errors
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - "{{ application_session }}"

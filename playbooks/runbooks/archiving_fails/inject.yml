@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Set an archive_command that fails on the primary
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: archiving_fails
         host: "{{ cluster.primary }}"

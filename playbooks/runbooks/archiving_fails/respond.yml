@@ -15,10 +15,10 @@
   gather_facts: false
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: Read archive_command and where it was set
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         reads: true
@@ -47,7 +47,7 @@
       when: ansible_check_mode
 
     - name: Reset archive_command to the configured value
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         reads: false

@@ -13,7 +13,7 @@
       register: cluster
 
     - name: Check that the primary archives WAL
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: wal_is_archived

@@ -11,7 +11,7 @@
     repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
   tasks:
     - name: Create a test table
-      ansible.builtin.include_tasks: ../../tasks/drill_table.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/drill_table.yml
       vars:
         statement: >-
           DROP TABLE IF EXISTS resilience.drill_backup;

@@ -37,7 +37,7 @@
       register: signed
 
     - name: Install the certificate that expires in ten days
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: certificate_expiry
         host: "{{ standby }}"

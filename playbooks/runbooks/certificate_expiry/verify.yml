@@ -22,7 +22,7 @@
       when: not there.stat.exists
 
     - name: Check the certificate that each service presents
-      ansible.builtin.include_tasks: ../../tasks/certificates_shown.yml
+      ansible.builtin.include_tasks: ../../tasks/rotate_certificates/check_certificates.yml
       vars:
         good_for_days: "{{ resilience_certificate_min_days | default(30) }}"
         looks_again: 0
@@ -34,7 +34,7 @@
     looked_at: "{{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('shown.checks', 'defined') }}"
   tasks:
     - name: Check that the certificates of all hosts are valid
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks: >-
           {%- set all = [{'name': 'certificates_were_looked_at', 'verdict': 'passed' if looked_at else 'unknown',

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Write invalid settings to the primary's configuration
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: configuration_broken
         host: "{{ cluster.primary }}"

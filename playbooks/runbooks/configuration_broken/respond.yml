@@ -56,7 +56,7 @@
       when: ansible_check_mode
 
     - name: Reset invalid settings of ALTER SYSTEM
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ inventory_hostname }}"
         statement: ALTER SYSTEM RESET "{{ setting }}"
@@ -83,7 +83,7 @@
       ansible.builtin.meta: flush_handlers
 
     - name: Reload PostgreSQL to use the repaired configuration
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ inventory_hostname }}"
         statement: SELECT pg_reload_conf()

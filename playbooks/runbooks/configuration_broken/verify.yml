@@ -25,7 +25,7 @@
       {{ found }}
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: Find invalid settings of each member
       ansible.builtin.include_tasks: tasks/look.yml
@@ -34,7 +34,7 @@
         loop_var: member
 
     - name: Check that every member's configuration is valid
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: each_member_was_looked_at

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop each standby in the primary's region
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: confirmers_lost
         host: "{{ standby.name }}"
@@ -18,7 +18,7 @@
         label: "{{ standby.name }}"
 
     - name: Stop pg_receivewal
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: confirmers_lost
         host: "{{ repository }}"

@@ -13,12 +13,12 @@
       register: cluster
 
     - name: Commit a transaction as an application
-      ansible.builtin.include_tasks: ../../tasks/application_session.yml
+      ansible.builtin.include_tasks: ../../tasks/common/try_application_login.yml
       vars:
         members: []
 
     - name: Check that a synchronous standby confirms commits
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - "{{ application_session }}"

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Take all connection slots to inject the fault
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: connections_exhausted
         host: "{{ cluster.primary }}"

@@ -79,14 +79,14 @@
 
     # Set the limit first, or the role would open new sessions at once.
     - name: Limit connections of the PostgreSQL role that has most sessions
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ full | first }}"
         statement: ALTER ROLE "{{ quoted }}" CONNECTION LIMIT {{ limit }}
       when: crowded | bool and not ansible_check_mode
 
     - name: End idle sessions above the PostgreSQL role's new connection limit
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ full | first }}"
         statement: |

@@ -10,7 +10,7 @@
     most: "{{ resilience_crowded_percent | default(80) | float }}"
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: List which PostgreSQL roles use the connection slots
       ansible.builtin.include_tasks: tasks/look.yml
@@ -18,12 +18,12 @@
         member: "{{ cluster.primary }}"
 
     - name: Log in as an application at the gateways and the primary
-      ansible.builtin.include_tasks: ../../tasks/application_session.yml
+      ansible.builtin.include_tasks: ../../tasks/common/try_application_login.yml
       vars:
         members: ["{{ cluster.primary }}"]
 
     - name: Check that the primary has free connection slots
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - "{{ application_session }}"

@@ -31,7 +31,7 @@
         ansible_become: false
 
     - name: Remove all hosts of the primary's region
-      ansible.builtin.include_tasks: ../../tasks/primary_lost.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/lose_primary.yml
       vars:
         fault: region_lost
         detail: all hosts of the region killed, disks removed

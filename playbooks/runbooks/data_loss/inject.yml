@@ -11,7 +11,7 @@
     marker: "{{ hostvars.localhost.resilience_evidence.path | basename }}"
   tasks:
     - name: Create a test table
-      ansible.builtin.include_tasks: ../../tasks/drill_table.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/drill_table.yml
       vars:
         statement: >-
           DROP TABLE IF EXISTS {{ table }};
@@ -28,7 +28,7 @@
         detail: "{{ table }} is dropped"
 
     - name: Drop the test table
-      ansible.builtin.include_tasks: ../../tasks/drill_table.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/drill_table.yml
       vars:
         statement: DROP TABLE {{ table }}
 

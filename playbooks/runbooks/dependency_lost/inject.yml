@@ -6,7 +6,7 @@
   gather_facts: false
   tasks:
     - name: Stop the lab's service for exchange rates
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: dependency_lost
         host: "{{ inventory_hostname }}"

@@ -41,7 +41,7 @@
         within: "{{ resilience_dependency_wait_seconds | default(1800) }}"
 
     - name: Check that the external services answer and the application is ready
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks: "{{ dependency_checks }}"
 

@@ -15,6 +15,6 @@
         within: "{{ resilience_verify_within | default(30) }}"
 
     - name: Check that the external services answer and the application is ready
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks: "{{ dependency_checks }}"

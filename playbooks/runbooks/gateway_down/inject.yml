@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop PgBouncer on the gateway
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: gateway_down
         host: "{{ gateway }}"

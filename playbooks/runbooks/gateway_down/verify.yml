@@ -13,12 +13,12 @@
       register: cluster
 
     - name: Log in as an application at the gateways
-      ansible.builtin.include_tasks: ../../tasks/application_session.yml
+      ansible.builtin.include_tasks: ../../tasks/common/try_application_login.yml
       vars:
         members: []
 
     - name: Check that clients can log in and the cluster is healthy
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - "{{ application_session }}"

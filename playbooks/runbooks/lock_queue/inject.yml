@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Open a session that blocks other sessions with a lock
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: lock_queue
         host: "{{ cluster.primary }}"

@@ -28,7 +28,7 @@
     behind: SELECT unnest(pg_blocking_pids(behind.pid)) FROM pg_stat_activity AS behind WHERE behind.wait_event_type = 'Lock'
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: List sessions that wait for locks
       ansible.builtin.include_tasks: tasks/look.yml
@@ -52,7 +52,7 @@
 
     # Cancel the waiting schema changes before the sessions that they wait for. Often only the schema changes block the others.
     - name: Cancel schema changes that block other sessions
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         # Choose the sessions before ending any. PostgreSQL may call a function in a condition for any row.
@@ -69,7 +69,7 @@
 
     # If a commit that waits for a standby is ended, it is committed, but only on the primary.
     - name: End sessions that still block other sessions
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         statement: |

@@ -11,7 +11,7 @@
     roots: "{{ queue.sessions | selectattr('waits_for', '==', []) }}"
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: List sessions that wait for locks
       ansible.builtin.include_tasks: tasks/look.yml
@@ -19,7 +19,7 @@
         member: "{{ cluster.primary }}"
 
     - name: Check that no session waits too long for a lock
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: no_session_waits_long_for_a_lock

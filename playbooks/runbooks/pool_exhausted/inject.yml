@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Start long statements that use all the pool's connections
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: pool_exhausted
         host: "{{ inventory_hostname }}"

@@ -51,7 +51,7 @@
     holders: "{{ places | selectattr('member', 'in', held | map(attribute='member')) }}"
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: List PgBouncer pools that clients wait for
       ansible.builtin.include_tasks: tasks/look.yml
@@ -94,7 +94,7 @@
       when: ansible_check_mode
 
     - name: Cancel long statements that use exhausted pools
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ place.member }}"
         # Choose the sessions before ending any. PostgreSQL may call a function in a condition for any row.
@@ -116,7 +116,7 @@
       when: held | length > 0 and not ansible_check_mode
 
     - name: End sessions whose cancelled statements still run
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ place.member }}"
         pids: "{{ held | selectattr('member', '==', place.member) | map(attribute='pid') | join(', ') }}"

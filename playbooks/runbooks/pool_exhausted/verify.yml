@@ -10,18 +10,18 @@
     waiting: "{{ pools | selectattr('waits') | map(attribute='said') }}"
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: Read the PgBouncer pools of all gateways
       ansible.builtin.include_tasks: tasks/look.yml
 
     - name: Log in as an application at the gateways
-      ansible.builtin.include_tasks: ../../tasks/application_session.yml
+      ansible.builtin.include_tasks: ../../tasks/common/try_application_login.yml
       vars:
         members: []
 
     - name: Check that no client waits for a PgBouncer pool
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - "{{ application_session }}"

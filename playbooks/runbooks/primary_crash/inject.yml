@@ -8,7 +8,7 @@
   gather_facts: false
   tasks:
     - name: Kill the primary's postmaster
-      ansible.builtin.include_tasks: ../../tasks/primary_lost.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/lose_primary.yml
       vars:
         fault: postmaster_killed
         detail: postmaster killed

@@ -40,7 +40,7 @@
             resilience_accept_loss: drill primary_unresponsive
 
     - name: Make the primary unresponsive
-      ansible.builtin.include_tasks: ../../tasks/primary_lost.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/lose_primary.yml
       vars:
         fault: unresponsive
         detail: the primary runs but is {{ resilience_drill_primary_fault | default('isolated') }}

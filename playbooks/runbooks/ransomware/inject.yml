@@ -17,7 +17,7 @@
       delegate_to: "{{ cluster.primary }}"
 
     - name: Audit the bucket of repository 2 before the attack
-      ansible.builtin.include_tasks: ../../tasks/repository_audited.yml
+      ansible.builtin.include_tasks: ../../tasks/repository_audit/audit_bucket.yml
 
     - name: Check that the bucket can restore deleted objects
       fraiseql.resilience.require:
@@ -67,7 +67,7 @@
       register: destroyed
 
     - name: Check repository 2 after the simulated attack
-      ansible.builtin.include_tasks: ../../tasks/repository_audited.yml
+      ansible.builtin.include_tasks: ../../tasks/repository_audit/audit_bucket.yml
       vars:
         audit_window: "{{ destroyed }}"
 
@@ -77,7 +77,7 @@
         detail: "{{ audit.checks | selectattr('name', '==', 'history') | map(attribute='reason') | first }}"
 
     - name: Detect which runbook matches the fault
-      ansible.builtin.include_tasks: ../../tasks/recognised.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/check_detection.yml
       when: resilience_drill_recognise | default(false) | bool
 
     - name: Store the time and the repository for the recovery in a variable

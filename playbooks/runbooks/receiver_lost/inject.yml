@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop pg_receivewal
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: receiver_lost
         host: "{{ repository }}"

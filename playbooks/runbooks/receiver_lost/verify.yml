@@ -18,7 +18,7 @@
       register: cluster
 
     - name: Check that pg_receivewal streams from the primary
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           # A cluster without pg_receivewal passes this check.

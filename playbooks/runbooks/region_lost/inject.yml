@@ -23,7 +23,7 @@
 
         # Logical messages fill WAL without changing data. Each statement writes only a few, because it has a deadline.
         - name: Write WAL that only the primary's region has
-          ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+          ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
           vars:
             member: "{{ cluster.primary }}"
             statement: >-
@@ -42,7 +42,7 @@
             ansible_become: false
 
     - name: Cut off the primary's region
-      ansible.builtin.include_tasks: ../../tasks/primary_lost.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/lose_primary.yml
       vars:
         fault: region_lost
         detail: the primary's region is {{ resilience_drill_region_fault | default('cut') | replace('cut', 'cut off') }}

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Pause replay on a standby
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: replay_paused
         host: "{{ standby }}"

@@ -34,7 +34,7 @@
       when: ansible_check_mode
 
     - name: Resume replay on the standby
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ standby }}"
         statement: SELECT pg_wal_replay_resume()

@@ -13,7 +13,7 @@
       register: cluster
 
     - name: Check that every standby streams and replays WAL
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: every_standby_replays

@@ -41,11 +41,11 @@
         detail: "{{ missed.hazards | map(attribute='detail') | join('; ') }}"
 
     - name: Detect which runbook matches the fault
-      ansible.builtin.include_tasks: ../../tasks/recognised.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/check_detection.yml
       when: resilience_drill_recognise | default(false) | bool
 
     - name: Write WAL that the primary must archive
-      ansible.builtin.include_tasks: ../../tasks/drill_table.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/drill_table.yml
       vars:
         statement: >-
           DROP TABLE IF EXISTS resilience.drill_orders;

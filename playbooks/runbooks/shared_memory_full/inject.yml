@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Fill /dev/shm on the primary to inject the fault
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: shared_memory_full
         host: "{{ cluster.primary }}"

@@ -18,7 +18,7 @@
       {{ found }}
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: List the files in /dev/shm of each member
       ansible.builtin.include_tasks: tasks/look.yml
@@ -27,7 +27,7 @@
         loop_var: member
 
     - name: Check that every member has free shared memory
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: every_member_was_looked_at

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Create a replication slot without a consumer
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: slot_unused
         host: "{{ cluster.primary }}"

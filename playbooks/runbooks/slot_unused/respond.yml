@@ -47,7 +47,7 @@
       when: ansible_check_mode
 
     - name: Drop the unused replication slots
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         statement: SELECT pg_drop_replication_slot('{{ slot.name }}')

@@ -11,7 +11,7 @@
       ansible.builtin.include_tasks: tasks/look.yml
 
     - name: Check that every replication slot has a consumer
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: each_slot_has_a_consumer

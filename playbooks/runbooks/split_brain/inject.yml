@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Promote a standby beside the primary to inject the fault
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: split_brain
         host: "{{ standby }}"

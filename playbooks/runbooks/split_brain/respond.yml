@@ -64,7 +64,7 @@
           -e resilience_lost_primary=<member> to fence the primary without clients. The run saves the rows that only this primary has
 
     - name: Check whether the only primary was replaced
-      ansible.builtin.include_tasks: ../../tasks/history_read.yml
+      ansible.builtin.include_tasks: ../../tasks/rejoin/read_history.yml
       vars:
         cluster: "{{ split }}"
       when: split.primary == given_up
@@ -95,11 +95,11 @@
       when: primaries | length == fenced | length and split.engine == 'manual'
 
     - name: Check that the cluster has one primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     # The next step would give this primary the highest timeline number.
     - name: Check that the primary that stays lacks no commits
-      ansible.builtin.include_tasks: ../../tasks/history_checked.yml
+      ansible.builtin.include_tasks: ../../tasks/rejoin/check_history.yml
       vars:
         given_way: "{{ (giving_way | map(attribute='name')) + [given_up] }}"
 

@@ -25,7 +25,7 @@
       register: archive
 
     - name: Check that one primary runs, and that it has the newest timeline
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: one_primary_that_all_follow

@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop PostgreSQL on a standby
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: standby_lost
         host: "{{ standby }}"

@@ -13,7 +13,7 @@
       register: cluster
 
     - name: Check that every standby streams
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: every_member_streams

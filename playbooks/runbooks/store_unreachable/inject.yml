@@ -5,7 +5,7 @@
   gather_facts: false
   tasks:
     - name: Stop the object store of repository 2
-      ansible.builtin.include_tasks: ../../tasks/fault.yml
+      ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: store_unreachable
         host: "{{ groups.stores | select('in', groups[resilience_cluster]) | first }}"
@@ -17,7 +17,7 @@
 
     # This is not part of the fault. It writes WAL, so that archiving fails at once and not only after a minute.
     - name: Write WAL that the primary must archive
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
       loop:

@@ -20,7 +20,7 @@
     lasts_hours: "{{ (within.free_bytes / [waiting.bytes_per_second | float, 1] | max / 3600) | round(1) }}"
   tasks:
     - name: Find the primary
-      ansible.builtin.include_tasks: ../../tasks/primary_seen.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/await_primary.yml
 
     - name: Test whether the object store answers the primary
       ansible.builtin.include_tasks: tasks/asked.yml
@@ -31,7 +31,7 @@
       register: within
 
     - name: Read how much WAL is not archived yet, and how fast it grows
-      ansible.builtin.include_tasks: ../../tasks/member_sql.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/run_sql.yml
       vars:
         member: "{{ cluster.primary }}"
         reads: true

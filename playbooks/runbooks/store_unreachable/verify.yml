@@ -17,7 +17,7 @@
       when: cluster.primary is not none
 
     - name: Check that the object store answers and WAL is archived
-      ansible.builtin.include_tasks: ../../tasks/verified.yml
+      ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
           - name: wal_is_archived

@@ -38,7 +38,7 @@ TIMEOUT = 20.0
 PAGE = 200
 CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----", re.DOTALL)
 LINKS = ("success_nodes", "failure_nodes", "always_nodes")
-#: The name under which a job in check mode passes its plan on, by operation (playbooks/tasks/awx_plan.yml).
+#: The name under which a job in check mode passes its plan on, by operation (playbooks/tasks/common/awx_plan.yml).
 PLAN = "resilience_plan"
 
 Answer = dict[str, t.Any]

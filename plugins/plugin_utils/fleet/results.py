@@ -17,7 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import f
 from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet.fleet_rules import Attention, Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Prepared, Steps, events
 
-#: What playbooks/tasks/status_read.yml registers.
+#: What playbooks/tasks/status/read_status.yml registers.
 REGISTERED: t.Final = "status_read"
 NOT_RUN: t.Final = "Ansible ran no task on this host. --limit may exclude it"
 

@@ -16,12 +16,12 @@ ROLES = Path(__file__).resolve().parents[3] / "roles"
 CONFIGURED = ("cluster", "postgresql", "pgbackrest", "replication", "gateway", "health", "monitoring")
 LOG = """2026-12-24 10:00:00,000 p=1 u=root n=ansible INFO| TASK [Check that clients can write after the change] ***
 2026-12-24 10:00:01,500 p=1 u=root n=ansible INFO| fatal: [pg-a2]: FAILED! => {"changed": false}
-2026-12-24 10:00:01,600 p=1 u=root n=ansible INFO| TASK [configure_host | Restore the host's old configuration] ***
+2026-12-24 10:00:01,600 p=1 u=root n=ansible INFO| TASK [change_host | Restore the host's old configuration]
 2026-12-24 10:00:03,000 p=1 u=root n=ansible INFO| changed: [pg-a2]
-2026-12-24 10:00:04,000 p=1 u=root n=ansible INFO| TASK [configure_ended | Restore the old configuration on every host]
+2026-12-24 10:00:04,000 p=1 u=root n=ansible INFO| TASK [keep_or_undo | Restore the old configuration on every host]
 2026-12-24 10:00:05,750 p=1 u=root n=ansible INFO| changed: [pg-b1]
 2026-12-24 10:00:05,800 p=1 u=root n=ansible INFO| ok: [pg-a2]
-2026-12-24 10:00:06,000 p=1 u=root n=ansible INFO| TASK [judged | Sign the evidence of the operation] ***
+2026-12-24 10:00:06,000 p=1 u=root n=ansible INFO| TASK [common | judge | Sign the evidence of the operation] ***
 2026-12-24 10:00:09,000 p=1 u=root n=ansible INFO| changed: [observer]
 """
 
@@ -47,9 +47,9 @@ def test_there_are_enough_changes_of_each_kind() -> None:
 
 def test_the_revert_lasts_until_the_last_host_has_its_old_files() -> None:
     assert bad_changes.revert_seconds(LOG) == 4.25
-    assert bad_changes.revert_seconds(LOG.partition("TASK [configure_host")[0]) is None
+    assert bad_changes.revert_seconds(LOG.partition("TASK [change_host")[0]) is None
 
 
 def test_a_change_that_was_live_was_undone() -> None:
-    assert bad_changes.ended("TASK [configure_host | Write the host's new configuration] ***") == "undone"
-    assert bad_changes.ended("TASK [configure_planned | Record why nothing is changed] ***") == "refused"
+    assert bad_changes.ended("TASK [configure | change_host | Write the host's new configuration] ***") == "undone"
+    assert bad_changes.ended("TASK [configure | plan_change | Record why nothing is changed] ***") == "refused"

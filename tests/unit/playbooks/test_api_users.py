@@ -44,7 +44,7 @@ CLUSTERS: dict[str, tuple[dict[str, dict[str, t.Any]], list[dict[str, t.Any]]]] 
 @pytest.fixture(scope="module")
 def requests(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
     folder = tmp_path_factory.mktemp("play")
-    tasks = yaml.safe_load((catalogue.TOP / "playbooks/tasks/clients_watched.yml").read_text(encoding="utf-8"))
+    tasks = yaml.safe_load((catalogue.TOP / "playbooks/tasks/common/start_probe.yml").read_text(encoding="utf-8"))
     [start] = [task for task in tasks if task.get("fraiseql.resilience.recovery_probe", {}).get("state") == "started"]
     api = start["fraiseql.resilience.recovery_probe"]["api"]
     write = {"ansible.builtin.copy": {"content": {"api": api}, "dest": "{{ playbook_dir }}/{{ resilience_cluster }}"}}

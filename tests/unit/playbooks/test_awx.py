@@ -47,7 +47,7 @@ def test_an_empty_answer_of_a_survey_counts_as_not_set(tmp_path: Path, answer: s
 
 def planned(folder: Path, members: dict[str, str], *options: str, **approved: t.Any) -> t.Any:
     """Run the tasks that compare the plan, with this state of the members."""
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks" / "awx_plan.yml").read_text(encoding="utf-8"))
+    tasks = yaml.safe_load((PLAYBOOKS / "tasks/common/awx_plan.yml").read_text(encoding="utf-8"))
     read = {"members": [{"name": name, "standing": standing} for name, standing in members.items()]}
     assert "fraiseql.resilience.cluster_info" in tasks[0]
     variables = {

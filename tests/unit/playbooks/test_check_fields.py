@@ -44,10 +44,16 @@ def test_playbooks_do_not_depend_on_the_name_of_a_check(tmp_path: Path) -> None:
     restore, unchecked = (value("playbooks/repository_restore.yml", key) for key in ("repository_checks", "unchecked"))
     lacking = value("roles/pgbackrest/tasks/histories.yml", "__pgbackrest_lacking")
     controls = {name: {**one, "host": ""} for name, one in value("playbooks/controls.yml", "controls").items()}
-    control = yaml.safe_load((catalogue.TOP / "playbooks/tasks/control.yml").read_text(encoding="utf-8"))[-1]["vars"]
+    control = yaml.safe_load((catalogue.TOP / "playbooks/practice/tasks/control.yml").read_text(encoding="utf-8"))[-1][
+        "vars"
+    ]
     control |= {"controls": {"c": controls["backup_byte"]}, "control": "c", "control_before": [wal]}
     cases = [
-        (value("playbooks/drills/backup_corrupt.yml", "broken"), {"found": {"checks": [wal, backup]}}, [LABEL]),
+        (
+            value("playbooks/practice/drills/backup_corrupt.yml", "broken"),
+            {"found": {"checks": [wal, backup]}},
+            [LABEL],
+        ),
         (restore, {"damaged": rows, "unchecked": unchecked, "window": {"checks": [first, second]}}, [rows, second]),
         (restore, {"damaged": rows, "unchecked": unchecked, "window": {"checks": [first]}}, [rows, unchecked]),
         (lacking, {"number": 2, "__pgbackrest_window": {"checks": [wal, history]}}, [history]),
@@ -59,7 +65,7 @@ def test_playbooks_do_not_depend_on_the_name_of_a_check(tmp_path: Path) -> None:
             {"verified": {"results": [{"repo": 2, "checks": [second, rows]}]}},
             [second, {**rows, "name": "repository 2: rows", "repo": 2}],
         ),
-        (value("playbooks/tasks/verified.yml", "codes"), {"wrong": [rows, history]}, ["history_missing"]),
+        (value("playbooks/tasks/runbook/judge_checks.yml", "codes"), {"wrong": [rows, history]}, ["history_missing"]),
     ]
     tasks = [
         {

@@ -16,7 +16,7 @@ import pytest
 import yaml
 from local_play import played
 
-TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/configure_drift.yml"
+TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/configure/show_drift.yml"
 GOOD = {"own": "pass", "reason": "good"}
 
 

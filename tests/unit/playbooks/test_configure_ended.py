@@ -28,9 +28,9 @@ class ActionModule(ActionBase):
 def test_the_evidence_names_the_hosts_that_keep_a_change_which_another_host_did_not_confirm(tmp_path: Path) -> None:
     (tmp_path / "action_plugins").mkdir()
     (tmp_path / "action_plugins/configuration.py").write_text(ACTION)
-    (tmp_path / "tasks").mkdir()
-    tasks = (PLAYBOOKS / "tasks/configure_ended.yml").read_text(encoding="utf-8")
-    (tmp_path / "tasks/configure_ended.yml").write_text(tasks.replace(MODULE, "configuration"))
+    (tmp_path / "tasks/configure").mkdir(parents=True)
+    tasks = (PLAYBOOKS / "tasks/configure/keep_or_undo.yml").read_text(encoding="utf-8")
+    (tmp_path / "tasks/configure/keep_or_undo.yml").write_text(tasks.replace(MODULE, "configuration"))
     trial = (PLAYBOOKS / "plays/configuration_trial.yml").read_text(encoding="utf-8")
     [play] = [one for one in yaml.safe_load(trial.replace("../tasks/", "tasks/")) if one["name"].startswith("Keep")]
     play["vars"] |= {"token": "T", "deadline": 1}
@@ -55,6 +55,6 @@ def test_the_evidence_names_the_hosts_that_keep_a_change_which_another_host_did_
 
 def test_the_application_is_asked_again_after_the_other_checks() -> None:
     """A service still answers for a moment after the signal to reload a file that ends it."""
-    [change] = yaml.safe_load((PLAYBOOKS / "tasks/configure_host.yml").read_text(encoding="utf-8"))
+    [change] = yaml.safe_load((PLAYBOOKS / "tasks/configure/change_host.yml").read_text(encoding="utf-8"))
     role = change["block"][-1].get("ansible.builtin.include_role")
     assert role == {"name": "fraiseql.resilience.application", "tasks_from": "check.yml"}

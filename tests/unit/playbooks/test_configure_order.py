@@ -10,7 +10,7 @@ from pathlib import Path
 import yaml
 from local_play import played
 
-TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/configure_ordered.yml"
+TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/configure/order_hosts.yml"
 
 
 def test_hosts_are_changed_in_a_safe_order(tmp_path: Path) -> None:

@@ -32,9 +32,9 @@ def without_roles(task: dict[str, t.Any]) -> dict[str, t.Any]:
      ("manual", ["replication/preflight", "replication/configure"])],
 )  # fmt: skip
 def test_the_engine_decides_which_role_configures_replication(tmp_path: Path, engine: str, last: list[str]) -> None:
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure_written.yml").read_text(encoding="utf-8"))
+    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure/write_configuration.yml").read_text(encoding="utf-8"))
     (tmp_path / "tasks.yml").write_text(yaml.safe_dump([without_roles(task) for task in tasks[1:]], width=1000))
-    roles = yaml.safe_load((PLAYBOOKS / "tasks/configure_roles.yml").read_text(encoding="utf-8"))[1:]
+    roles = yaml.safe_load((PLAYBOOKS / "tasks/configure/choose_roles.yml").read_text(encoding="utf-8"))[1:]
     play = {
         "hosts": "pg-1", "gather_facts": False, "vars": {"configure_absent": {"stdout_lines": ["health"]}},
         "tasks": [*roles, {"ansible.builtin.include_tasks": "tasks.yml"}],
@@ -50,7 +50,7 @@ def test_the_engine_decides_which_role_configures_replication(tmp_path: Path, en
 
 
 def test_another_member_restores_the_settings_if_the_one_that_changed_them_is_lost(tmp_path: Path) -> None:
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure_ended.yml").read_text(encoding="utf-8"))
+    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure/keep_or_undo.yml").read_text(encoding="utf-8"))
     [task] = [task for task in tasks if "fraiseql.resilience.patroni" in task]
     task["ansible.builtin.debug"] = {"msg": "restores {{ config | to_json }}"}
     task["vars"] = {"config": task.pop("fraiseql.resilience.patroni")["config"]}

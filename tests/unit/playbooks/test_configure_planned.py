@@ -30,18 +30,20 @@ CHANGED = {"ansible.builtin.copy": {"content": "", "dest": "{{ playbook_dir }}/{
 
 def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     """Run the plays on hosts whose file says "good". Returns the changed hosts, and the output."""
-    (folder / "tasks").mkdir(parents=True)
-    shutil.copy(PLAYBOOKS / "tasks/configure_planned.yml", folder / "tasks")
-    reported = (PLAYBOOKS / "tasks/configure_reported.yml").read_text(encoding="utf-8")
-    (folder / "tasks/configure_reported.yml").write_text(reported.replace(": prometheus\n", f": {folder.owner()}\n"))
-    for name, task in (("configure_written", WRITTEN), ("configure_host", CHANGED)):
-        (folder / "tasks" / f"{name}.yml").write_text(yaml.safe_dump([task]))
+    (folder / "tasks/configure").mkdir(parents=True)
+    shutil.copy(PLAYBOOKS / "tasks/configure/plan_change.yml", folder / "tasks/configure")
+    reported = (PLAYBOOKS / "tasks/configure/report_drift.yml").read_text(encoding="utf-8")
+    (folder / "tasks/configure/report_drift.yml").write_text(
+        reported.replace(": prometheus\n", f": {folder.owner()}\n")
+    )
+    for name, task in (("write_configuration", WRITTEN), ("change_host", CHANGED)):
+        (folder / "tasks/configure" / f"{name}.yml").write_text(yaml.safe_dump([task]))
     trial = (PLAYBOOKS / "plays/configuration_trial.yml").read_text(encoding="utf-8")
     plays = yaml.safe_load(trial.replace("../tasks/", "tasks/"))
     names = ("Check the new configuration of all hosts", "Change the configuration of one host after the other")
     chosen = [play for play in plays if play["name"] in names]
     # Without the tasks that need a PostgreSQL member or its health agent.
-    others = ("configure_drift", "configure_restarts", "configure_roles")
+    others = ("show_drift", "plan_restarts", "choose_roles")
     chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if not any(name in str(task) for name in others)]
     (folder / "plays.yml").write_text(yaml.safe_dump(chosen, width=1000))
     local = {

@@ -24,16 +24,17 @@ CHANGED = {"ansible.builtin.shell": f"echo {LINE} >>{{{{ playbook_dir }}}}/chang
 
 def changed(folder: Path, written: t.Sequence[str], **planned: t.Any) -> tuple[list[str], str]:
     """Run the plays on three members. Returns the changed members in their order, and the output."""
-    (folder / "tasks").mkdir()
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure_restarts.yml").read_text(encoding="utf-8"))
+    (folder / "tasks/configure").mkdir(parents=True)
+    tasks = yaml.safe_load((PLAYBOOKS / "tasks/configure/plan_restarts.yml").read_text(encoding="utf-8"))
     tasks[0]["block"][0] = PLANNED
-    for name, content in (("restarts", tasks), ("planned", [DIFFERS]), ("host", [CHANGED]), ("roles", [])):
-        (folder / f"tasks/configure_{name}.yml").write_text(yaml.safe_dump(content, width=1000))
+    files = {"plan_restarts": tasks, "plan_change": [DIFFERS], "change_host": [CHANGED], "choose_roles": []}
+    for name, content in files.items():
+        (folder / f"tasks/configure/{name}.yml").write_text(yaml.safe_dump(content, width=1000))
     trial = (PLAYBOOKS / "plays/configuration_trial.yml").read_text(encoding="utf-8")
     plays = yaml.safe_load(trial.replace("../tasks/", "tasks/"))
     names = ("Check the new configuration of all hosts", "Change the configuration of one host after the other")
     chosen = [play for play in plays if play["name"] in names]
-    chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if "drift" not in str(task)]
+    chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if "_drift" not in str(task)]
     (folder / "plays.yml").write_text(yaml.safe_dump(chosen, width=1000))
     hosts = {"hosts": dict.fromkeys(("a2", "b1", "a1"))}
     plan = {"now": [], "falling": [], "switches": False, "steps": [], "primary": "a1", **planned}

@@ -32,7 +32,9 @@ def tasks(name: str) -> list[dict[str, t.Any]]:
 
 
 def opened(listed: t.Iterable[dict[str, t.Any]]) -> t.Iterator[dict[str, t.Any]]:
-    own = re.compile(r"(?:restore_\w+|host_prepared|received_wal_restored)(?=\.yml$)")
+    own = re.compile(
+        r"restore/(?:\w+_restore|prepare_member|recover|restore_received_wal|show_plan|start_repository)(?=\.yml$)"
+    )
     for task in listed:
         yield task
         yield from opened(task.get("block", []))
@@ -46,7 +48,7 @@ def test_the_receiver_removes_its_wal_only_after_a_member_has_it() -> None:
 
 
 def test_recovery_must_reach_the_earlier_target_even_if_the_receiver_has_no_wal_left() -> None:
-    [block] = [task for task in task_file("received_wal_restored") if "block" in task]
+    [block] = [task for task in task_file("restore/restore_received_wal") if "block" in task]
     assert "received" not in block["when"]
     [delivered] = [task for task in block["block"] if task.get(RECEIVED, {}).get("state") == "delivered"]
     assert "received.require_lsn" in delivered[RECEIVED]["require_lsn"]
@@ -97,17 +99,17 @@ def said(folder: Path, what: str) -> dict[str, t.Any]:
 
 def test_a_host_is_new_until_its_setup_is_complete(tmp_path: Path) -> None:
     """The descriptor does not show this, because it is one of the first files on a host."""
-    text = (PLAYBOOKS / "tasks" / "host_new.yml").read_text(encoding="utf-8")
+    text = (PLAYBOOKS / "tasks/new_host/detect_new_host.yml").read_text(encoding="utf-8")
     text = text.replace("{{ host_function | default('member') }}", "member")
     for path in (MARK, DESCRIPTOR):
         assert text.count(path) == 1
         text = text.replace(path, f"{tmp_path}/{{{{ inventory_hostname }}}}-{Path(path).name}")
-    (tmp_path / "host_new.yml").write_text(text)
+    (tmp_path / "detect.yml").write_text(text)
     for name in ("whole-member.json", "half-member.json", "half-incomplete", "begun-incomplete"):
         (tmp_path / name).touch()
     play = {
         "hosts": "all", "gather_facts": False,
-        "tasks": [{"ansible.builtin.include_tasks": "host_new.yml"}, said(tmp_path, "{{ new_host | string }}")],
+        "tasks": [{"ansible.builtin.include_tasks": "detect.yml"}, said(tmp_path, "{{ new_host | string }}")],
     }  # fmt: skip
     hosts = {name: {"ansible_connection": "local"} for name in ("whole", "half", "begun", "untouched")}
     assert run_here(tmp_path, play, hosts) == {"whole": "False", "half": "True", "begun": "True", "untouched": "True"}
@@ -161,7 +163,7 @@ def test_a_rejoin_stops_if_it_cannot_check_whether_a_host_is_complete(tmp_path: 
 def test_a_rejoin_restores_new_members_and_starts_members_with_data(
     new_host: bool, method: str, standby: bool, built: bool
 ) -> None:
-    steps = task_file("engine_manual/rejoined")
+    steps = task_file("engine_manual/rejoin_member")
     facts = {"new_host": new_host, "back": {"method": method}}
     starts = [task for task in steps if "fraiseql.resilience.demotion" in task]
     builds = [task for task in steps if roles(task)]
@@ -173,11 +175,13 @@ def task_file(name: str) -> list[dict[str, t.Any]]:
     return loaded
 
 
-@pytest.mark.parametrize("way", ["host_prepared", "engine_manual/rejoined", "engine_patroni/rejoined"])
+@pytest.mark.parametrize(
+    "way", ["restore/prepare_member", "engine_manual/rejoin_member", "engine_patroni/rejoin_member"]
+)
 def test_a_new_host_is_marked_before_its_first_role(way: str) -> None:
     steps = task_file(way)
     first = next(number for number, task in enumerate(steps) if roles(task))
-    [mark] = [number for number, task in enumerate(steps) if includes(task, "host_begun.yml")]
+    [mark] = [number for number, task in enumerate(steps) if includes(task, "mark_incomplete.yml")]
     assert mark == first - 1
     for new_host in (True, False):
         assert applies(steps[mark], new_host=new_host) is new_host
@@ -187,17 +191,17 @@ def test_a_new_host_is_marked_before_its_first_role(way: str) -> None:
 @pytest.mark.parametrize(("name", "new"), [("restore", "restoring.incomplete"), ("rejoin", "rejoined.new")])
 def test_the_marker_is_removed_last_and_only_from_new_hosts(name: str, new: str) -> None:
     every = tasks(name)
-    [last] = [task for task in every if includes(task, "host_completed.yml")]
+    [last] = [task for task in every if includes(task, "complete_host.yml")]
     assert not any(roles(task) for task in every[every.index(last) :])
     [play] = [play for play in plays(name) if last in play.get("tasks", [])]
     assert (play["hosts"], "when" in last) == (f"{{{{ hostvars.localhost.{new} | default([]) }}}}", False)
-    [*before, goes] = task_file("host_completed")
+    [*before, goes] = task_file("new_host/complete_host")
     assert goes["fraiseql.resilience.owned_files"] == {"files": [{"dest": MARK, "state": "absent"}]}
     assert all(roles(task) for task in before)
 
 
 def test_a_restore_does_not_start_data_of_an_earlier_run() -> None:
-    [task] = [task for task in task_file("host_prepared") if roles(task)]
+    [task] = [task for task in task_file("restore/prepare_member") if roles(task)]
     assert {part["role"]: part.get("tasks") for part in task["loop"]}["postgresql"] == "prepared"
     prepared = (PLAYBOOKS.parent / "roles" / "postgresql" / "tasks" / "prepared.yml").read_text(encoding="utf-8")
     assert [next(iter(set(one) - {"name"})) for one in yaml.safe_load(prepared)] == ["ansible.builtin.import_tasks"] * 3
@@ -221,7 +225,7 @@ BEGUN: tuple[tuple[dict[str, str], dict[str, str], str], ...] = (
 
 def test_a_restore_continues_on_the_member_of_the_earlier_run(tmp_path: Path) -> None:
     """Each case is a host of one play."""
-    steps = task_file("restore_chosen")
+    steps = task_file("restore/plan_restore")
     steps[0][ASKS]["cmd"] = steps[0][ASKS]["cmd"].replace(
         "/var/lib/fraiseql-resilience/", f"{tmp_path}/{{{{ inventory_hostname }}}}/{{{{ item.name }}}}/"
     )
@@ -248,8 +252,8 @@ def test_a_restore_continues_on_the_member_of_the_earlier_run(tmp_path: Path) ->
 
 
 def test_probe_clients_stop_by_themselves_if_no_run_can_stop_them() -> None:
-    [begin] = [task for task in task_file("service_proven")[0]["block"] if includes(task, "clients_watched.yml")]
-    [start] = [task["fraiseql.resilience.recovery_probe"] for task in task_file("clients_watched")
+    [begin] = [task for task in task_file("common/prove_service")[0]["block"] if includes(task, "start_probe.yml")]
+    [start] = [task["fraiseql.resilience.recovery_probe"] for task in task_file("common/start_probe")
                if task.get("fraiseql.resilience.recovery_probe", {}).get("state") == "started"]  # fmt: skip
     assert begin["vars"]["longest_seconds"] <= 60
     assert "longest_seconds" in start["max_seconds"]

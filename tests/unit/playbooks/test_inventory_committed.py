@@ -15,7 +15,7 @@ from local_play import played
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.git_facts import origin
 
-TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/inventory_committed.yml"
+TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/configure/record_inventory.yml"
 REQUIRED = ("-e", "resilience_configure_require_commit=true")
 
 

@@ -43,15 +43,15 @@ STUBBED = ("login_info", "postgresql_accounts", "owned_files")
 
 def ended(folder: Path, clients: t.Sequence[str], sessions: t.Sequence[str]) -> tuple[dict[str, t.Any], str]:
     """Run the plays. Returns the check of each host, and the output."""
-    for name in ("tasks", "library", "bin"):
-        (folder / name).mkdir()
+    for name in ("tasks/rotate_passwords", "library", "bin"):
+        (folder / name).mkdir(parents=True)
     (folder / "library/stub.py").write_text(MODULE)
     look = folder / "bin/hold_clients.py"
     look.write_text(f"#!/bin/sh\necho '{json.dumps({'users': clients})}'\n")
     (folder / "bin/runuser").write_text(f"#!/bin/sh\nprintf '%s\\n' {' '.join(sessions)}\n")
     for path in (folder / "bin").iterdir():
         path.chmod(0o755)
-    for name in ("passwords_used", "passwords_refused"):
+    for name in ("rotate_passwords/find_old_logins", "rotate_passwords/try_old_passwords"):
         text = (PLAYBOOKS / f"tasks/{name}.yml").read_text(encoding="utf-8")
         tasks = yaml.safe_load(text.replace("/usr/local/lib/fraiseql-resilience/hold_clients.py", str(look)))
         for task in tasks:

@@ -11,7 +11,7 @@ from pathlib import Path
 import yaml
 from local_play import played
 
-TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/passwords_used.yml"
+TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/rotate_passwords/find_old_logins.yml"
 
 
 def test_a_role_that_stays_in_use_is_named_after_the_wait(tmp_path: Path) -> None:

@@ -38,17 +38,21 @@ def strict(allowed: t.Any) -> bool:
 
 
 STRICT = [
-    path for path in FILES if any(strict(given.get("failures_allowed")) for given in including(path, "judged.yml"))
+    path for path in FILES if any(strict(given.get("failures_allowed")) for given in including(path, "/judge.yml"))
 ]
 
 
 @pytest.mark.parametrize("path", STRICT, ids=lambda path: path.stem)
 def test_probe_clients_wait_as_long_as_the_gateway_allows(path: Path) -> None:
-    for given in including(path, "clients_watched.yml"):
+    for given in including(path, "start_probe.yml"):
         assert given.get("patience_seconds", WAIT_SECONDS + 5) > WAIT_SECONDS
     plays = yaml.safe_load(path.read_text(encoding="utf-8"))
     for play in plays:
-        if play.get("ansible.builtin.import_playbook") in ("begin.yml", "drills/begin.yml"):
+        if play.get("ansible.builtin.import_playbook") in (
+            "begin.yml",
+            "practice/drills/begin.yml",
+            "../drills/begin.yml",
+        ):
             assert play["vars"]["drill_patience_seconds"] > WAIT_SECONDS
 
 

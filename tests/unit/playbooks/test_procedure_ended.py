@@ -32,7 +32,7 @@ def procedure(folder: Path, task: dict[str, t.Any], **ends: t.Any) -> tuple[int,
         }
     }  # fmt: skip
     begin = {
-        "ansible.builtin.include_tasks": str(catalogue.TOP / "playbooks" / "tasks" / "begin.yml"),
+        "ansible.builtin.include_tasks": str(catalogue.TOP / "playbooks" / "tasks/common/authorize.yml"),
         "vars": {"operation": "respond", "runbook": "agent_down"},
     }
     plays = [

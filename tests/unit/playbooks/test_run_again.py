@@ -103,7 +103,7 @@ def test_earlier_preparations_are_cancelled_before_a_candidate_is_chosen() -> No
 
 def test_the_checkpoint_of_a_slow_primary_does_not_use_up_the_candidates_time() -> None:
     """Else the candidate could expire before the primary stops, and no member would take over."""
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/engine_manual/switchover_armed.yml").read_text())
+    tasks = yaml.safe_load((PLAYBOOKS / "tasks/engine_manual/arm_switchover.yml").read_text())
     assert [f"{OURS}.demotion" in task for task in tasks] == [True, False]
 
 
@@ -133,7 +133,7 @@ def test_the_wait_for_a_lost_primary_is_shorter_than_for_a_moving_one(tmp_path: 
         """Only pg-a2 reports that it is armed."""
         return {"ansible.builtin.command": "true", "changed_when": f"item == 'pg-a2' and {armed == module}"}
 
-    tasks = tasks_of("move_awaited.yml", demotion=answer("demotion"), promotion=answer("promotion"))
+    tasks = tasks_of("switchover/await_switchover.yml", demotion=answer("demotion"), promotion=answer("promotion"))
     assert all(task.pop("check_mode") is True for task in tasks[:2]), "it only asks, and disarms no host"
     asked = tasks[-1].pop(f"{OURS}.cluster_info")
     tasks[-1]["ansible.builtin.debug"] = {"msg": asked["primary_within"]}
@@ -155,7 +155,7 @@ def test_a_new_run_waits_for_a_hold_if_it_can_ask_the_gateway(tmp_path: Path, ga
     )
     program.chmod(0o755)
     code, said, _kept = run(
-        tmp_path, tasks_of("hold_awaited.yml"), {"gateway": gateway}, PATH=f"{programs}:/usr/bin:/bin"
+        tmp_path, tasks_of("switchover/await_resume.yml"), {"gateway": gateway}, PATH=f"{programs}:/usr/bin:/bin"
     )
     assert code == 0, said
     assert not (tmp_path / "looks").exists() if gateway == "pg-away" else (tmp_path / "looks").read_text() == "\n" * 3
@@ -166,7 +166,7 @@ def test_a_hold_that_does_not_end_stops_the_run(tmp_path: Path) -> None:
     programs.mkdir()
     (programs / "systemctl").write_text("#!/bin/sh\necho active\n")
     (programs / "systemctl").chmod(0o755)
-    [task] = tasks_of("hold_awaited.yml")
+    [task] = tasks_of("switchover/await_resume.yml")
     task["retries"] = 1
     code, said, _kept = run(tmp_path, [task], {"gateway": "pg-a1"}, PATH=f"{programs}:/usr/bin:/bin")
     assert code != 0, said
@@ -174,7 +174,7 @@ def test_a_hold_that_does_not_end_stops_the_run(tmp_path: Path) -> None:
 
 def test_a_host_without_an_answer_may_still_be_armed(tmp_path: Path) -> None:
     dumb = {"ansible.builtin.fail": {"msg": "systemctl gave no answer within 10 s and was killed"}}
-    tasks = tasks_of("move_awaited.yml", demotion=dumb, promotion=dumb)[:1]
+    tasks = tasks_of("switchover/await_switchover.yml", demotion=dumb, promotion=dumb)[:1]
     seen = [member("pg-a2", "standby")]
     code, said, _kept = run(tmp_path, tasks, {"cluster": {"primary": None, "members": seen}})
     assert code != 0, said
@@ -185,7 +185,11 @@ def test_a_host_without_an_answer_may_still_be_armed(tmp_path: Path) -> None:
 
 ASKED = {
     "rejoin": ("rejoin", "Find standbys that an earlier run did not finish", "unfinished"),
-    "restore": ("tasks/restore_chosen", "restore_chosen | Read which member an earlier run restored", "earlier"),
+    "restore": (
+        "tasks/restore/plan_restore",
+        "restore | plan_restore | Read which member an earlier run restored",
+        "earlier",
+    ),
 }
 
 
@@ -212,7 +216,7 @@ def test_redundancy_is_back_only_if_every_member_was_seen(
     # With Patroni, no record of commits is written.
     commits = {"engine": "patroni", "stuck": False}
     known = {"cluster": {"verdict": verdict, "primary": primary, "timeline": 3, "hazards": [hazard], **commits}}
-    tasks = tasks_of("protected_again.yml", rto_timer=note)[1:]
+    tasks = tasks_of("common/await_redundancy.yml", rto_timer=note)[1:]
     tasks[-1]["block"] = [{"name": "archiving", **note}]
     code, said, _kept = run(tmp_path, tasks, known)
     assert (code == 0) == (primary is not None), said
@@ -313,7 +317,7 @@ def test_the_run_waits_for_a_running_backup_before_it_looks_for_missing_ones() -
     assert (asked["state"], asked["wait"]) == ("awaited", "{{ pgbackrest_backup_timeout }}")
     taken = named("rotate_repository_key", "Take the missing full backups with the new encryption key")
     assert taken[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ pgbackrest_backup_timeout }}"
-    first = yaml.safe_load((PLAYBOOKS / "tasks" / "backed_up.yml").read_text())[0]
+    first = yaml.safe_load((PLAYBOOKS / "tasks/common/take_first_backup.yml").read_text())[0]
     assert first[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ pgbackrest_backup_timeout | default(86400) }}"
 
 
@@ -389,7 +393,7 @@ def test_a_receiver_that_a_killed_run_detached_follows_again() -> None:
 @pytest.mark.parametrize(("primary", "refused"), [("pg-a2", False), ("pg-b1", True), (None, True)])
 def test_a_run_continues_a_promotion_that_is_still_running(tmp_path: Path, primary: str | None, refused: bool) -> None:
     """The receiver already follows the new timeline, which did not exist when the candidate was chosen."""
-    tasks = tasks_of("received_wal_carried.yml")
+    tasks = tasks_of("failover/copy_received_wal.yml")
     asked = [task for task in tasks if f"{OURS}.cluster_info" in task]
     assert [task["when"] for task in asked] == [
         "received.packed is not defined and resilience_accept_loss | default('', true) | length == 0"
@@ -411,7 +415,7 @@ def test_a_failover_stops_without_the_wal_of_a_synchronous_standby(
 ) -> None:
     plan = {"candidate": "pg-b1", "candidate_lsn": "0/5", "timeline": 1, "held_by": "pg-away", "confirmed_bytes": 16}
     known = {"plan": plan, "carried": {"ahead_bytes": received}}
-    code, said, _kept = run(tmp_path, tasks_of("standby_wal_carried.yml"), known)
+    code, said, _kept = run(tmp_path, tasks_of("failover/copy_standby_wal.yml"), known)
     assert (code != 0, "pg-b1 lacks 16 bytes of WAL" in said) == (refused, refused), said
 
 
@@ -435,7 +439,7 @@ def test_a_restore_is_cancelled_by_a_rejoin_only_while_the_primary_runs(tmp_path
 
 
 def test_a_drill_says_why_no_observer_could_look(tmp_path: Path) -> None:
-    task = named("drills/scenario", "Wait until the cluster has recovered from earlier drills")
+    task = named("practice/drills/scenario", "Wait until the cluster has recovered from earlier drills")
     look = task["block"][0]
     look.pop(f"{OURS}.detection_info", None)
     look["ansible.builtin.fail"] = {"msg": "no observer answers."}

@@ -87,7 +87,7 @@ def filled(given: t.Mapping[str, t.Any]) -> dict[str, t.Any]:
 def fault(name: str) -> dict[str, t.Any]:
     """Return the bash scripts of the fault, as on the primary of a lab."""
     [task] = of(name, "inject")
-    assert task[INCLUDE] == "../../tasks/fault.yml"
+    assert task[INCLUDE] == "../../practice/tasks/fault.yml"
     given: dict[str, t.Any] = {
         **task["vars"],
         "cluster": {"primary": "pg-a1"},
@@ -135,7 +135,7 @@ def test_a_procedure_starts_with_the_confirmation_and_ends_with_the_seal(name: s
 def changing(task: Task) -> bool:
     """Whether the task changes something outside of check mode."""
     if INCLUDE in task:
-        return str(task[INCLUDE]).endswith("member_sql.yml") and not task["vars"].get("reads")
+        return str(task[INCLUDE]).endswith("run_sql.yml") and not task["vars"].get("reads")
     return bool({"ansible.builtin.include_role", "ansible.builtin.shell", "ansible.builtin.command"} & set(task))
 
 
@@ -190,9 +190,9 @@ def test_a_verification_of_an_unknown_cluster_fails(path: Path) -> None:
 def test_a_verification_changes_nothing_and_reports_its_result(name: str) -> None:
     found = of(name, "verify")
     assert not [task["name"] for task in found if changing(task) or EVIDENCE in task]
-    assert found[-1][INCLUDE] == "../../tasks/verified.yml"
+    assert found[-1][INCLUDE] == "../../tasks/runbook/judge_checks.yml"
     # The tasks that judge a drill use the primary that this task has found.
-    assert found[0][INCLUDE] == "../../tasks/primary_seen.yml"
+    assert found[0][INCLUDE] == "../../tasks/runbook/await_primary.yml"
 
 
 def statements() -> t.Iterator[tuple[str, str]]:
@@ -228,7 +228,7 @@ def test_statements_do_not_end_sessions_in_a_condition() -> None:
 
 
 def test_application_sessions_are_tested_at_each_gateway_with_any_database_name() -> None:
-    path = catalogue.RUNBOOKS.parent / "tasks" / "application_session.yml"
+    path = catalogue.RUNBOOKS.parent / "tasks/common/try_application_login.yml"
     [opened] = [task for task in yaml.safe_load(path.read_text(encoding="utf-8")) if "loop" in task]
     assert opened["environment"]["PGDATABASE"] == "{{ knows.gateway.database }}"
     assert not [word for word in opened["ansible.builtin.command"]["argv"] if "{{" in word]

@@ -96,7 +96,7 @@ def test_secrets_come_from_ansible_vault(tmp_path: Path) -> None:
 
 def test_the_end_of_a_failover_needs_no_secrets(tmp_path: Path) -> None:
     """After a disaster, their vault may not answer."""
-    judged = yaml.safe_load((TOP / "playbooks/tasks/judged.yml").read_text(encoding="utf-8"))
+    judged = yaml.safe_load((TOP / "playbooks/tasks/common/judge.yml").read_text(encoding="utf-8"))
     read = {"ansible.builtin.debug": {"msg": "{{ resilience_objectives.rto_seconds }} s"}}
     lost = {"VAULT_ADDR": "http://127.0.0.1:1", "VAULT_TOKEN": "none", "ANSIBLE_HASHI_VAULT_RETRIES": "0"}
     ended = play_on_member(tmp_path, {"tasks": [judged[0], read]}, example("yaml", "vault_kv2_get"), **lost)

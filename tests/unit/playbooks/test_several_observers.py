@@ -30,7 +30,7 @@ CLUSTERS: dict[str, tuple[dict[str, t.Any], str]] = {
 def test_the_status_comes_from_an_observer_that_could_read_the_cluster(tmp_path: Path) -> None:
     [answer] = [
         task
-        for task in yaml.safe_load((catalogue.TOP / "playbooks" / "tasks" / "status_judged.yml").read_text())
+        for task in yaml.safe_load((catalogue.TOP / "playbooks" / "tasks/status/judge_status.yml").read_text())
         if "observer" in task.get("vars", {})
     ]
     write = {

@@ -38,7 +38,7 @@ def test_status_names_a_gateway_that_hangs_while_it_waits(tmp_path: Path) -> Non
     assert ended.returncode != 0
     # Ansible finds the callback beside the playbook, without any setting.
     assert "still waiting after" in ended.stdout
-    assert ", here: status_read | Read the cluster's status from this host" in ended.stdout
+    assert ", here: status | read_status | Read the cluster's status from this host" in ended.stdout
     status = json.loads((tmp_path / "status.json").read_text())
     assert status["clients_can_write"]["word"] == "no", ended.stdout
     assert "Clients can write: no, because db: " in ended.stdout

@@ -213,7 +213,7 @@ def test_a_run_ends_with_all_its_processes() -> None:
 @pytest.mark.parametrize(("engine", "count"), [("manual", 9), ("patroni", 4)])
 def test_disasters_are_drills_with_a_playbook(engine: str, count: int) -> None:
     names = drill_series.named("disasters", engine)
-    playbooks = Path(__file__).resolve().parents[3] / "playbooks" / "drills"
+    playbooks = Path(__file__).resolve().parents[3] / "playbooks" / "practice" / "drills"
     assert len(names) == count
     assert [name for name in names if not (playbooks / f"{name}.yml").exists()] == []
     assert drill_series.named("data_loss", engine) == ["data_loss"]

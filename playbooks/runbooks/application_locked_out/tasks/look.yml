@@ -2,7 +2,7 @@
 # Included on the observer or on the member itself. Reads the rules in the member's pg_hba.conf, as PostgreSQL parses the file now. Needs:
 # member. Sets: rules, by member.
 - name: look | Read pg_hba.conf and the view pg_hba_file_rules
-  ansible.builtin.include_tasks: ../../../tasks/member_sql.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/run_sql.yml
   vars:
     reads: true
     statement: |

@@ -2,7 +2,7 @@
 # Included on the observer or on the member itself. Finds settings of the member that are wrong or wait for a restart. Needs: member.
 # Sets: configured, by member.
 - name: look | Find PostgreSQL's invalid settings on the member
-  ansible.builtin.include_tasks: ../../../tasks/member_sql.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/run_sql.yml
   vars:
     reads: true
     # PostgreSQL also reports an error for a setting that waits for a restart, but that setting is not wrong. After a restore, the

@@ -1,7 +1,7 @@
 ---
 # Included on the observer. Finds which roles use a member's connection slots. Needs: member. Sets: slots.
 - name: look | List which PostgreSQL roles use the connection slots
-  ansible.builtin.include_tasks: ../../../tasks/member_sql.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/run_sql.yml
   vars:
     reads: true
     statement: |

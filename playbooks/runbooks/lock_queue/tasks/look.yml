@@ -1,7 +1,7 @@
 ---
 # Included on the observer. Finds sessions of a member that wait for a lock, and the sessions that block them. Needs: member. Sets: queue.
 - name: look | List sessions that wait for locks
-  ansible.builtin.include_tasks: ../../../tasks/member_sql.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/run_sql.yml
   vars:
     reads: true
     # Remove literals from the statements, because they may be personal data. A long query may have waited only for a moment.

@@ -2,7 +2,7 @@
 # Included on the observer. Finds sessions on a member that use connections of these pools. Needs: member, and names, a list of SQL
 # literals database/role as the member knows them. Sets: held_on, by member.
 - name: holders | List statements that use connections of exhausted pools
-  ansible.builtin.include_tasks: ../../../tasks/member_sql.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/run_sql.yml
   vars:
     reads: true
     # Remove literals from the statements, because they may be personal data.

@@ -7,7 +7,7 @@
     public: true
 
 - name: look | Find the primary
-  ansible.builtin.include_tasks: ../../../tasks/primary_seen.yml
+  ansible.builtin.include_tasks: ../../../tasks/runbook/await_primary.yml
 
 - name: look | Store in a variable which replication slots are unused
   ansible.builtin.set_fact:

@@ -80,13 +80,13 @@
         changed: true
 
     - name: timeline_renewed | Choose the member to promote
-      ansible.builtin.include_tasks: ../../../tasks/switchover_planned.yml
+      ansible.builtin.include_tasks: ../../../tasks/switchover/plan_switchover.yml
 
     - name: timeline_renewed | Prepare the primary and the chosen standby for the switchover
-      ansible.builtin.include_tasks: ../../../tasks/engine_{{ cluster.engine }}/switchover_armed.yml
+      ansible.builtin.include_tasks: ../../../tasks/engine_{{ cluster.engine }}/arm_switchover.yml
 
     - name: timeline_renewed | Pause clients at the gateway while the primary moves
-      ansible.builtin.include_tasks: ../../../tasks/switchover_held.yml
+      ansible.builtin.include_tasks: ../../../tasks/switchover/hold_clients.yml
 
     # If the old primary met the other timeline at its first start, it finds the new one at its second.
     - name: timeline_renewed | Wait until every repository has the new timeline
@@ -96,7 +96,7 @@
       delegate_to: "{{ plan.candidate | default(inventory_hostname) }}"
 
     - name: timeline_renewed | Make the old primary a standby of the new one
-      ansible.builtin.include_tasks: ../../../tasks/engine_{{ cluster.engine }}/switchover_ended.yml
+      ansible.builtin.include_tasks: ../../../tasks/engine_{{ cluster.engine }}/end_switchover.yml
 
     - name: timeline_renewed | Check that the primary has the newest timeline
       fraiseql.resilience.require:

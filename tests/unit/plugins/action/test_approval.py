@@ -22,7 +22,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock imp
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, html
 
 TOP = Path(__file__).resolve().parents[4]
-BEGIN = {"name": "begin", "ansible.builtin.include_tasks": str(TOP / "playbooks" / "tasks" / "begin.yml")}
+BEGIN = {"name": "begin", "ansible.builtin.include_tasks": str(TOP / "playbooks" / "tasks/common/authorize.yml")}
 PASSED = {"name": "no_row_lost", "verdict": "passed", "reason": "12 of 12"}
 SEALED = {"name": "seal", "fraiseql.resilience.evidence": {"state": "sealed", "report": {"checks": [PASSED]}}}
 TOUCHED = {"name": "touch", "ansible.builtin.copy": {"content": "", "dest": "touched", "mode": "0600"}}

@@ -24,7 +24,7 @@ PASSED = {"checks": [{"name": "no_row_lost", "verdict": "passed", "reason": "12 
 DRILL = [
     {"fraiseql.resilience.evidence": {"state": "opened", "operation": "drill", "scenario": "crash", "cluster": "lab"}},
     {"fraiseql.resilience.evidence": {"state": "sealed", "report": PASSED}},
-    {"ansible.builtin.import_tasks": str(PLAYBOOKS / "tasks" / "evidence_copies.yml")},
+    {"ansible.builtin.import_tasks": str(PLAYBOOKS / "tasks/common/copy_evidence.yml")},
 ]
 
 
@@ -84,7 +84,7 @@ def test_each_playbook_copies_the_evidence_that_it_seals() -> None:
     texts = {path: path.read_text(encoding="utf-8") for path in PLAYBOOKS.rglob("*.yml")}
     after = {path: text.rpartition("state: sealed")[2] for path, text in texts.items() if "state: sealed" in text}
     assert len(after) > 10
-    assert [path for path, text in after.items() if "evidence_copies.yml" not in text] == []
+    assert [path for path, text in after.items() if "copy_evidence.yml" not in text] == []
 
 
 @pytest.mark.parametrize(("name", "path"), [("../up", "a"), (NAME, "../../a"), (NAME, "/a"), (f"{NAME}/..", "a")])

@@ -60,7 +60,7 @@ APPROVED = """
 - hosts: localhost
   gather_facts: false
   tasks:
-    - ansible.builtin.include_tasks: TOP/playbooks/tasks/begin.yml
+    - ansible.builtin.include_tasks: TOP/playbooks/tasks/common/authorize.yml
       vars: {operation: respond, runbook: cellar_wet}
     - ansible.builtin.copy: {content: none, dest: "{{ cellar_folder }}/water", mode: "0600"}
 - ansible.builtin.import_playbook: TOP/playbooks/runbooks/end.yml
@@ -399,9 +399,9 @@ def test_a_manual_run_in_a_drill_gets_its_variables_and_an_operator(cellar: Cell
     cellar.command()
     (cellar.folder / "books" / "cellar_wet" / "inject.yml").write_text("[]")
     (cellar.folder / "books" / "by_hand.yml").write_text((catalogue.RUNBOOKS / "by_hand.yml").read_text())
-    (cellar.folder / "tasks").mkdir()
-    steps = catalogue.TOP / "playbooks/tasks/followed_by_hand.yml"
-    (cellar.folder / "tasks" / steps.name).write_text(steps.read_text())
+    (cellar.folder / "practice/tasks").mkdir(parents=True)
+    steps = catalogue.TOP / "playbooks/practice/tasks/follow_by_hand.yml"
+    (cellar.folder / "practice/tasks" / steps.name).write_text(steps.read_text())
     (cellar.folder / "drill.yml").write_text(DRILL)
     ended = subprocess.run(
         [str(ANSIBLE), "-i", "inventory.yml", "drill.yml", "--vault-id", "house@vault-password", "-e", "@vaulted.yml",

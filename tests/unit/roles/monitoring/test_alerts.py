@@ -318,7 +318,7 @@ def of_agents_and_playbooks() -> set[str]:
     standing = Standing(Status.FAIL, Judged(Status.FAIL, "full"), Fault.OWN, ("disk",))
     look = Look(0.0, (Finding(Status.FAIL, "full", "free", 0.0),))
     health = of_health({"disk": standing, "/readyz": standing}, {"disk": look}, Result(0.0, reading, None))
-    compared = (TOP / "playbooks/tasks/configure_reported.yml").read_text(encoding="utf-8")
+    compared = (TOP / "playbooks/tasks/configure/report_drift.yml").read_text(encoding="utf-8")
     return {metric.name for metric in [*operations, *health] if metric.samples} | set(
         re.findall(r"# TYPE (\w+) gauge", compared)
     )

@@ -109,7 +109,7 @@ def test_steps_say_which_versions_of_pgbackrest_have_their_commands() -> None:
 
 def test_each_drill_has_a_runbook() -> None:
     assert {source.folder for source in SOURCES} >= DRILLED
-    assert {path.stem for path in (catalogue.TOP / "playbooks" / "drills").glob("*.yml")} >= DRILLED
+    assert {path.stem for path in (catalogue.TOP / "playbooks" / "practice" / "drills").glob("*.yml")} >= DRILLED
 
 
 def test_names_of_the_collection_are_found() -> None:

@@ -1,0 +1,56 @@
+---
+# The primary's region is lost with its standby, its repository and pg_receivewal. Expected: the other region takes over with the WAL
+# that it has, and the missing rows are counted. When the lost region returns, its own rows are kept, its members follow again, and the
+# primary returns to it without a failed transaction.
+#
+# resilience_drill_region_fault is cut (the default) or killed. Before the fault, the other region lags by
+# resilience_drill_region_behind_seconds and by resilience_drill_region_behind_segments of WAL.
+- name: Check the cluster and start the drill's probe clients
+  ansible.builtin.import_playbook: begin.yml
+
+- name: Cut off the primary's region
+  ansible.builtin.import_playbook: ../../runbooks/region_lost/inject.yml
+
+- name: Fail over to the other region
+  ansible.builtin.import_playbook: ../../failover.yml
+
+- name: Reconnect the lost region
+  hosts: "resilience_observer_{{ resilience_cluster }}"
+  gather_facts: false
+  tasks:
+    - name: Reconnect the hosts of the lost region
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.lab
+        tasks_from: region_back.yml
+      vars:
+        lab_lost_region: "{{ resilience_lost_region }}"
+
+- name: Start the stopped hosts of the lost region
+  ansible.builtin.import_playbook: ../../lab_up.yml
+
+- name: Rejoin the missing members
+  ansible.builtin.import_playbook: ../../rejoin.yml
+
+- name: Judge the drill
+  hosts: "resilience_observer_{{ resilience_cluster }}"
+  gather_facts: false
+  tasks:
+    - name: Judge the drill and sign its evidence
+      ansible.builtin.include_tasks: ../../tasks/common/judge.yml
+      vars:
+        rows_kept: "{{ hostvars[lost_primary].back.kept_rows | default(0) }}"
+        outage_expected: true
+        failures_allowed: true
+        required_phases: [t3, t4, t9, t10, t11]
+        more_checks:
+          - name: lost_rows_are_kept
+            verdict: "{{ 'passed' if rows_kept | int >= account.probe.rpo.transactions | default(0, true) else 'failed' }}"
+            reason: >-
+              {{ rows_kept }} rows that only the lost region had stand in rows.jsonl on {{ lost_primary }}, of
+              {{ account.probe.rpo.transactions }} lost transactions
+        not_tested:
+          - "Clients in the lost region that bypass the gateway"
+          - "The loss of the object store together with the region, or the loss of both regions"
+
+- name: Move the primary back to its region
+  ansible.builtin.import_playbook: ../../failback.yml

@@ -1,0 +1,91 @@
+---
+# The drill of any runbook: inject its fault, detect it, run the runbook's procedure and its verification, and judge the result.
+- name: Check the cluster and start the drill's probe clients
+  ansible.builtin.import_playbook: begin.yml
+  vars:
+    drill_engines: "{{ drilled.applies_to.engines }}"
+    # No transaction may fail, so the probe waits longer than the gateway lets a client wait.
+    drill_patience_seconds: "{{ 3 if drilled.drill.failures else 35 }}"
+    drilled: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario) }}"
+
+- name: Wait briefly until no runbook matches the cluster
+  hosts: "resilience_observer_{{ resilience_cluster }}"
+  gather_facts: false
+  tasks:
+    - name: Wait until the cluster has recovered from earlier drills
+      block:
+        # The health agent runs some of its checks only every 15 or 30 seconds.
+        - name: Wait until no runbook matches the cluster's state
+          fraiseql.resilience.detection_info:
+          register: before_fault
+          # If no observer could read the state, a later task says why.
+          until: before_fault is failed or before_fault.ranked | length == 0
+          retries: 20
+          delay: 2
+      rescue:
+        # A problem that stays does not stop the drill, because an emergency can also begin with one. But at least one observer must see
+        # the cluster.
+        - name: Check that an observer could read the cluster's state
+          ansible.builtin.assert:
+            that: before_fault.ranked is defined
+            fail_msg: "{{ before_fault.msg }} No fault was injected."
+            success_msg: "Likely runbooks before the fault: {{ before_fault.ranked | default([]) | map(attribute='runbook') | join(', ') }}."
+
+- name: Inject the fault of the drill
+  ansible.builtin.import_playbook: "../../runbooks/{{ resilience_scenario }}/inject.yml"
+
+- name: Detect the fault of the drill
+  hosts: "resilience_observer_{{ resilience_cluster }}"
+  gather_facts: false
+  tasks:
+    # Without signs, only people can notice the fault.
+    - name: Read which signs the fault has
+      ansible.builtin.set_fact:
+        signs: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).detection.signs }}"
+
+    - name: Detect which runbook matches the fault
+      ansible.builtin.include_tasks: ../tasks/check_detection.yml
+      when: signs | length > 0
+
+    - name: Record when the fault was detected
+      fraiseql.resilience.rto_timer:
+        mark: detected
+        detail: "{{ recognised.ranked[0].signs_for | default([]) | join('; ') | default('nothing', true) }}"
+
+- name: Run the runbook
+  ansible.builtin.import_playbook: >-
+    ../../runbooks/{{ 'by_hand' if resilience_drill_mode | default('') == 'hand' else resilience_scenario ~ '/respond' }}.yml
+
+- name: Check the cluster after the runbook
+  ansible.builtin.import_playbook: "../../runbooks/{{ resilience_scenario }}/verify.yml"
+
+- name: Judge the drill
+  hosts: "resilience_observer_{{ resilience_cluster }}"
+  gather_facts: false
+  tasks:
+    - name: End the drill's fault on the lab's host
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.lab
+        tasks_from: fault_undone.yml
+      vars:
+        lab_fault: "{{ made.fault }}"
+        lab_faulty_host: "{{ made.host }}"
+      loop: "{{ injected }}"
+      loop_control:
+        loop_var: made
+
+    - name: Judge the drill and sign its evidence
+      ansible.builtin.include_tasks: ../../tasks/common/judge.yml
+      vars:
+        expected: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).drill }}"
+        outage_expected: "{{ expected.outage }}"
+        failures_allowed: "{{ expected.failures }}"
+        required_phases: [t3]
+        more_checks: "{{ scenario_checks + ([named_first] if signs else []) }}"
+        named_first:
+          name: its_runbook_is_named_first
+          verdict: "{{ 'passed' if recognised.recognised and recognised.ranked[0].runbook == resilience_scenario else 'failed' }}"
+          reason: >-
+            after {{ recognised.seconds }} s {{ recognised.ranked[0].runbook | default('nothing') }} was the likeliest
+            of {{ recognised.ranked | length }} runbooks, and was {{ '' if recognised.recognised else 'not ' }}recognised
+        not_tested: "{{ expected.not_tested }}"

@@ -1,0 +1,18 @@
+---
+# Reads what members would lack as primary. Needs: serving_members, members as cluster_info returns them. May have: serving_repositories;
+# serving_one_is_enough. Registers: serving. The rules that get the results judge a member that does not answer.
+- name: common | read_missing_libraries | Read which libraries and locales each member lacks
+  fraiseql.resilience.serving_info:
+    repositories: "{{ serving_repositories | default(false) }}"
+  delegate_to: "{{ item }}"
+  loop: >-
+    {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('ssh_answers') | map(attribute='name') | unique
+       | select('in', groups['resilience_members_' ~ resilience_cluster]) }}
+  loop_control:
+    # A repository that hangs would cost its timeout on each member.
+    break_when: >-
+      (serving_one_is_enough | default(false) and serving.lacks | default(none) == [])
+      or (serving.silent_repositories | default([]) | length > 0 and item == (cluster | default({})).primary | default(none))
+  register: serving
+  failed_when: false
+  ignore_unreachable: true

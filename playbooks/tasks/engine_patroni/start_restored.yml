@@ -1,0 +1,20 @@
+---
+# Included on the restored member if Patroni manages the cluster. Removes the old state of the cluster from etcd, and starts the cluster
+# again with the restored member.
+- name: engine_patroni | start_restored | Remove the old cluster's state from etcd
+  fraiseql.resilience.patroni:
+    state: forgotten
+    # The lease of the old primary expires by itself, because that primary was stopped during a pause.
+    timeout: "{{ patroni_ttl_seconds | default(20) | int + 40 }}"
+
+- name: engine_patroni | start_restored | Allow Patroni to start on the member
+  fraiseql.resilience.fencing:
+    member: "{{ inventory_hostname }}"
+    method: host
+    state: unfenced
+
+- name: engine_patroni | start_restored | Start Patroni on the restored member
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.patroni
+  vars:
+    resilience_ha_engine: patroni

@@ -1,0 +1,18 @@
+---
+# Included on the observer. Shows the plan of the restore. Needs: restore, promised. Reads window and planned, which a new host does not
+# have in check mode.
+- name: restore | show_plan | Show the plan of the restore
+  ansible.builtin.debug:
+    msg: >-
+      {{ restore.member }} {{ 'would be' if ansible_check_mode else 'is' }} restored from {{
+      'repository %s along timeline %s' | format(window.target.repo, window.target.timeline) if window is defined else 'the object store' }}{{
+      ', %d MB with %d MB free' | format(planned.size / 1048576, planned.free / 1048576) if planned is not skipped
+      else '; its host is new and would be set up before, so its disk could not be checked' }}{{
+      '; pg_wal would stay in ' ~ planned.wal_directory if planned.wal_directory | default(none) else '' }};
+      {{ ([window.target.reason if window is defined else 'its content is not known yet'] + promised.notes) | join('; ') }}; the recovery window is
+      {% for one in (window | default({})).windows | default([]) %}repository {{ one.repo }}, timeline {{ one.timeline }}: {{ one.from_lsn }}
+      ({{ one.from_time }}) to {{ one.to_lsn }} ({{ one.to_time | default('?', true) }}){{ '' if loop.last else '; ' }}{% endfor %}
+
+- name: restore | show_plan | Check whether members of the lost region can be fenced
+  ansible.builtin.include_tasks: fence_region.yml
+  when: ansible_check_mode

@@ -1,0 +1,85 @@
+---
+# Included on all hosts at once. Needs: turn, in_use, observer, primary, is_gateway. Sets: passwords_check, for the evidence.
+#
+# Each host still has the files with the earlier passwords. They prove that these passwords worked before, and do not work now. A host
+# without such files has no check, except the primary, where PostgreSQL itself refuses the earlier roles.
+- name: rotate_passwords | try_old_passwords | Log in with the earlier passwords
+  fraiseql.resilience.login_info: &earlier
+    passfiles: "{{ files }}"
+    servers: >-
+      {%- set found = [] -%}
+      {%- for host in groups['resilience_members_' ~ resilience_cluster] -%}
+      {%- set _ = found.append({'name': host, 'host': hostvars[host].resilience_address | default(host),
+            'port': hostvars[host].resilience_postgresql_port | default(5432)}) -%}
+      {%- endfor -%}
+      {%- for host in groups['resilience_gateways_' ~ resilience_cluster] | default([]) if inventory_hostname == observer -%}
+      {%- set _ = found.append({'name': 'gateway ' ~ host, 'host': hostvars[host].resilience_address | default(host),
+            'port': hostvars[host].gateway_port | default(6432)}) -%}
+      {%- endfor -%}
+      {{ found }}
+    ca: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}/ca.crt"
+  vars: &files
+    endings: >-
+      {{ ['', '_a', '_b'] | reject('==', '' | fraiseql.resilience.login_role(resilience_password_generation | default(1))) }}
+    files: >-
+      {{ ['gateway', 'monitor', 'probe', 'replication'] | product(endings) | map('join') | map('regex_replace', '$', '.pgpass')
+         | map('regex_replace', '^probe.pgpass$', 'pgpass') | map('regex_replace', '^', '/etc/fraiseql-resilience/') }}
+  register: passwords_before
+
+- name: rotate_passwords | try_old_passwords | Take the login right from the roles with the earlier passwords
+  fraiseql.resilience.postgresql_accounts:
+    roles: >-
+      {%- set found = [] -%}
+      {%- for role in turn.earlier | difference(in_use) -%}{%- set _ = found.append({'name': role, 'login': 'refused'}) -%}{%- endfor -%}
+      {{ found }}
+  when: inventory_hostname == primary
+
+# PgBouncer of Debian 12 has a list of password hashes.
+- name: rotate_passwords | try_old_passwords | Remove the earlier passwords from the gateway
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.gateway
+    tasks_from: configure.yml
+  vars:
+    __resilience_restarts_here: false
+  when: is_gateway
+
+- name: rotate_passwords | try_old_passwords | Reload PgBouncer if its list of users changed
+  ansible.builtin.meta: flush_handlers
+
+# Standbys replay the change a moment later.
+- name: rotate_passwords | try_old_passwords | Check that every server refuses the earlier passwords
+  fraiseql.resilience.login_info:
+    <<: *earlier
+    refused_within: 30
+  vars: *files
+  register: passwords_after
+
+- name: rotate_passwords | try_old_passwords | Store in a variable whether the earlier passwords are refused
+  ansible.builtin.set_fact:
+    passwords_check:
+      name: "earlier_passwords_on_{{ inventory_hostname }}"
+      verdict: "{{ 'failed' if accepted or used else 'unknown' if unclear else 'passed' }}"
+      reason: >-
+        {{ 'clients still log in as %s, so the earlier password stays valid. Let them log in as %s, then run this command again'
+           | format(used | join(', '), used | map('extract', turn.replaced_by) | unique | join(', ')) if used
+           else 'the earlier password still works: ' ~ accepted | join(', ') if accepted
+           else 'it is unknown whether the earlier password still works: ' ~ unclear | join(', ') if unclear
+           else 'no earlier login role may log in' if not tried
+           else 'the earlier passwords on this host are refused. They worked before: ' ~ worked | join(', ') | default('none', true) }}
+  vars:
+    tried: "{{ passwords_after.logins | rejectattr('role', 'in', in_use) }}"
+    accepted: "{{ tried | selectattr('answer', '==', 'accepted') | map(attribute='text') }}"
+    unclear: "{{ tried | selectattr('answer', '==', 'unknown') | map(attribute='text') }}"
+    worked: "{{ passwords_before.logins | selectattr('answer', '==', 'accepted') | map(attribute='text') }}"
+    used: "{{ in_use if inventory_hostname == primary else [] }}"
+  when: passwords_after.logins | length > 0 or inventory_hostname == primary
+
+# Clients that still use an earlier password may need these files.
+- name: rotate_passwords | try_old_passwords | Delete the files with the earlier passwords
+  fraiseql.resilience.owned_files:
+    files: >-
+      {%- set found = [] -%}
+      {%- for file in files -%}{%- set _ = found.append({'dest': file, 'state': 'absent'}) -%}{%- endfor -%}
+      {{ found }}
+  vars: *files
+  when: in_use | length == 0 and (passwords_check | default({})).verdict | default('') == 'passed'
