@@ -46,7 +46,7 @@ unit: setup ## Run the unit tests
 
 # Debian packages of servers and programs that tests run on this machine.
 SERVERS := curl etcd-client etcd-server haproxy libfaketime patroni pgbackrest pgbouncer postgresql python3-httptools \
-  python3-markdown-it python3-prometheus-client python3-psycopg2 python3-uvicorn python3-uvloop systemd zstd
+  python3-markdown-it python3-prometheus-client python3-psycopg python3-psycopg2 python3-uvicorn python3-uvloop systemd zstd
 MONITORING := chromium prometheus-blackbox-exporter prometheus-node-exporter prometheus-postgres-exporter
 
 slow: setup ## Run the tests that create PostgreSQL servers and pgBackRest repositories on this machine

@@ -31,7 +31,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import 
 
 PROGRAM = real.TOP / "roles/health/files/health_agent.py"
 ACCOUNTS = real.TOP / "roles/postgresql/tasks/accounts.yml"
-MODULES = ("uvicorn", "uvloop", "httptools", "prometheus_client", "psycopg2")
+MODULES = ("uvicorn", "uvloop", "httptools", "prometheus_client", "psycopg")
 
 
 def why_not() -> str | None:

@@ -15,13 +15,13 @@
         server_port: "{{ hostvars[host].resilience_postgresql_port | default(5432) }}"
         # Retry a refused connection, as applications do.
         program: |
-          import psycopg2, time
+          import psycopg, time
           held = []
           while True:
               try:
-                  held.append(psycopg2.connect(host="/var/run/postgresql", port={{ server_port }}, dbname="postgres", user="{{ leaker }}",
-                                               application_name="lab-fault"))
-              except psycopg2.OperationalError:
+                  held.append(psycopg.connect(host="/var/run/postgresql", port={{ server_port }}, dbname="postgres", user="{{ leaker }}",
+                                              application_name="lab-fault"))
+              except psycopg.OperationalError:
                   time.sleep(1)
         made: |
           password=$(cat /proc/sys/kernel/random/uuid)

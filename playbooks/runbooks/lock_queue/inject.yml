@@ -15,16 +15,14 @@
         database: "{{ hostvars[host].resilience_probe_database | default('resilience') }}"
         server_port: "{{ hostvars[host].resilience_postgresql_port | default(5432) }}"
         program: |
-          import psycopg2, threading, time
+          import psycopg, threading, time
 
           def session(seconds, *statements):
               time.sleep(seconds)
-              connection = psycopg2.connect(host="/var/run/postgresql", port={{ server_port }}, dbname="{{ database }}",
-                                            application_name="lab-fault")
-              connection.autocommit = True
-              with connection.cursor() as cursor:
-                  for statement in statements:
-                      cursor.execute(statement)
+              connection = psycopg.connect(host="/var/run/postgresql", port={{ server_port }}, dbname="{{ database }}",
+                                           application_name="lab-fault", autocommit=True)
+              for statement in statements:
+                  connection.execute(statement)
               time.sleep(3600)
 
           change = "UPDATE {{ schema }}.orders SET number = number + 1 WHERE id = 1"

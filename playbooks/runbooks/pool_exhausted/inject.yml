@@ -15,7 +15,7 @@
         unit: lab-fault-pool_exhausted-reports
         # When the client has gone, PostgreSQL ends the statement within a second.
         program: |
-          import json, psycopg2, threading
+          import json, psycopg, threading
 
           with open("/etc/fraiseql-resilience/observer.json") as file:
               known = json.load(file)
@@ -25,9 +25,9 @@
                    "application_name": "lab-fault"}
 
           def report():
-              with psycopg2.connect(**words) as connection, connection.cursor() as cursor:
-                  cursor.execute("SET LOCAL client_connection_check_interval TO '1s'")
-                  cursor.execute("SELECT pg_sleep(600)")
+              with psycopg.connect(**words, prepare_threshold=None) as connection:
+                  connection.execute("SET LOCAL client_connection_check_interval TO '1s'")
+                  connection.execute("SELECT pg_sleep(600)")
 
           for number in range({{ size }}):
               threading.Thread(target=report).start()

@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
-import select
 import time
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import options
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slots_of
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import timed_line
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.member_rules import Reading
 
@@ -55,17 +56,11 @@ class LookFailed(UnknownError):
 
 
 class Line:
-    """An asynchronous libpq connection to PostgreSQL. Every step ends at its deadline, even if PostgreSQL hangs."""
+    """A connection for checks. Every step ends at its deadline, even if PostgreSQL hangs."""
 
     def __init__(self, dsn: str, deadline: float) -> None:
-        import psycopg2
-
-        self._failures: tuple[type[Exception], ...] = (psycopg2.Error, OSError)
-        try:
-            self._connection = psycopg2.connect(dsn, async_=1)
-            self._finish(deadline)
-        except self._failures as error:
-            raise LookFailed(_first_line(error)) from error
+        with _looking():
+            self._line = timed_line.Line(dsn, deadline - time.monotonic())
 
     def ask(self, sql: str, deadline: float) -> Row:
         """Run ``sql``, which returns exactly one row."""
@@ -76,41 +71,26 @@ class Line:
 
     def rows(self, sql: str, deadline: float) -> list[Row]:
         """All rows of ``sql``; empty for a statement without a result."""
-        cursor = self._executed(sql, deadline)
-        return cursor.fetchall() if cursor.description else []
+        with _looking():
+            return self._line.rows(sql, timeout=deadline - time.monotonic())
 
     def named(self, sql: str, deadline: float) -> list[dict[str, t.Any]]:
         """All rows of ``sql`` as dictionaries by column name."""
-        cursor = self._executed(sql, deadline)
-        columns = [column[0] for column in cursor.description]
-        return [dict(zip(columns, row, strict=True)) for row in cursor.fetchall()]
-
-    def _executed(self, sql: str, deadline: float) -> t.Any:
-        try:
-            cursor = self._connection.cursor()
-            cursor.execute(sql)
-            self._finish(deadline)
-            return cursor
-        except self._failures as error:
-            raise LookFailed(_first_line(error)) from error
+        with _looking():
+            return self._line.ask(sql, timeout=deadline - time.monotonic())
 
     def close(self) -> None:
-        self._connection.close()
-
-    def _finish(self, deadline: float) -> None:
-        while True:
-            state = self._connection.poll()
-            if state == 0:  # psycopg2.extensions.POLL_OK
-                return
-            # Not select(): it takes no file descriptor above 1023, and the agent's clients may use all below.
-            poll = select.poll()
-            poll.register(self._connection.fileno(), select.POLLIN if state == 1 else select.POLLOUT)
-            if not poll.poll(max(deadline - time.monotonic(), 0.0) * 1000):
-                raise LookFailed("PostgreSQL gave no answer within the deadline")
+        self._line.close()
 
 
-def _first_line(error: Exception) -> str:
-    return (str(error).strip().splitlines() or [type(error).__name__])[0]
+@contextlib.contextmanager
+def _looking() -> t.Iterator[None]:
+    try:
+        yield
+    except timed_line.LineTimedOut as error:
+        raise LookFailed("PostgreSQL gave no answer within the deadline") from error
+    except timed_line.LineFailed as error:
+        raise LookFailed(str(error)) from error
 
 
 def conninfo(words: t.Mapping[str, t.Any]) -> str:

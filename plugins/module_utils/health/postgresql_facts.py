@@ -180,7 +180,7 @@ def unreadable(line: Line, deadline: float) -> tuple[int, dict[str, str]]:
 
 def sqlstate(error: LookFailed) -> str | None:
     """The SQLSTATE of PostgreSQL's error; ``None`` if PostgreSQL did not answer."""
-    return getattr(error.__cause__, "pgcode", None)
+    return getattr(error.__cause__, "sqlstate", None)
 
 
 def configuration(line: Line, deadline: float) -> Server:

@@ -16,7 +16,6 @@ from __future__ import annotations
 import argparse
 import json
 import os
-import select
 import socket
 import sys
 import time
@@ -24,6 +23,8 @@ import typing as t
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
+
+from timed_line import Line, LineFailed, LineTimedOut
 
 #: The old primary's demotion program listens on this channel for the order to stop, with this application_name.
 CHANNEL = "resilience_switchover"
@@ -62,62 +63,7 @@ class StillHeld(Exception):
     """PgBouncer did not accept RESUME. The unit's ExecStopPost tries again."""
 
 
-class LineFailed(Exception):
-    """A query failed; the text says why."""
-
-
-class LineTimedOut(LineFailed):
-    """A server did not answer before the deadline."""
-
-
 # --- talking ---------------------------------------------------------------------------------------------------------
-
-
-class Line:
-    """A connection to PostgreSQL or to PgBouncer's console. Every step has a deadline.
-
-    It uses libpq's asynchronous mode, so neither a frozen server nor a PAUSE that waits can block this program.
-    """
-
-    def __init__(self, dsn: str, timeout: float) -> None:
-        import psycopg2
-
-        self._failures: tuple[type[Exception], ...] = (psycopg2.Error, OSError)
-        try:
-            self._connection = psycopg2.connect(dsn, async_=1)
-            self._finish(time.monotonic() + timeout)
-        except self._failures as error:
-            raise LineFailed(_first_line(error)) from error
-
-    def ask(self, sql: str, values: t.Sequence[t.Any] = (), *, timeout: float) -> list[dict[str, t.Any]]:
-        """Run one statement. Returns the rows, by column name."""
-        try:
-            cursor = self._connection.cursor()
-            cursor.execute(sql, tuple(values) or None)
-            self._finish(time.monotonic() + timeout)
-            if cursor.description is None:
-                return []
-            names = [column[0] for column in cursor.description]
-            return [dict(zip(names, row, strict=True)) for row in cursor.fetchall()]
-        except self._failures as error:
-            raise LineFailed(_first_line(error)) from error
-
-    def close(self) -> None:
-        self._connection.close()
-
-    def _finish(self, deadline: float) -> None:
-        while True:
-            state = self._connection.poll()
-            if state == 0:  # psycopg2.extensions.POLL_OK
-                return
-            wanted = [self._connection.fileno()]
-            left = max(deadline - time.monotonic(), 0.0)
-            if not any(select.select(wanted if state == 1 else [], wanted if state == 2 else [], [], left)):
-                raise LineTimedOut("no answer within the deadline")
-
-
-def _first_line(error: Exception) -> str:
-    return (str(error).strip().splitlines() or [type(error).__name__])[0]
 
 
 @contextmanager
@@ -253,16 +199,16 @@ class Cluster:
     def listeners(self) -> int:
         """The number of programs on the old primary that wait for the notification."""
         row = self._ask_old(
-            "SELECT count(*) AS n FROM pg_stat_activity WHERE application_name = %s AND query ILIKE %s",
+            "SELECT count(*) AS n FROM pg_stat_activity WHERE application_name = $1 AND query ILIKE $2",
             [LISTENER, f"LISTEN {CHANNEL}%"],
         )
         return int(row["n"])
 
     def notify(self, token: str) -> None:
         self._holding = True
-        self._ask_old("SELECT pg_notify(%s, %s)", [CHANNEL, token])
+        self._ask_old("SELECT pg_notify($1, $2)", [CHANNEL, token])
 
-    def _ask_old(self, sql: str, values: t.Sequence[t.Any] = ()) -> dict[str, t.Any]:
+    def _ask_old(self, sql: str, values: t.Sequence[str] = ()) -> dict[str, t.Any]:
         if self._old is None:
             raise LineFailed("the old primary was not called")
         with self._measured():
@@ -613,6 +559,9 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     if given.settings:
         print(json.dumps(pooler.settings()))
         return 0
+    # Cluster measures its first login to set later timeouts. The time of this import must not count.
+    import psycopg  # noqa: F401
+
     cluster = Cluster(descriptor)
     if given.look:
         seen = {"pgbouncer": pooler.version(), "clients": pooler.clients(), "users": pooler.users()}

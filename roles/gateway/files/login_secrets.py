@@ -10,6 +10,7 @@ PgBouncer before 1.19 needs these lines, because it cannot look secrets up in a 
 from __future__ import annotations
 
 import argparse
+import contextlib
 import json
 import sys
 import typing as t
@@ -28,22 +29,22 @@ def is_secret(line: str) -> bool:
 
 def asked(gateway: t.Mapping[str, t.Any]) -> list[str]:
     """One line for each role, from the primary. Connects to the members directly, because HAProxy may not run yet."""
-    import psycopg2
+    import psycopg
 
     members = gateway["members"]
-    connection = psycopg2.connect(
+    dsn = psycopg.conninfo.make_conninfo(
         host=",".join(str(member["address"]) for member in members),
         port=",".join(str(member["port"]) for member in members),
         user=gateway["lookup_user"], dbname="postgres", passfile=gateway["pgpass"],
-        sslmode="verify-full", sslrootcert=gateway["ca"],
+        sslmode="verify-full", sslrootcert=gateway["ca"], client_encoding="UTF8",
         connect_timeout=5, target_session_attrs="read-write", application_name="resilience-logins",
     )  # fmt: skip
-    try:
-        cursor = connection.cursor()
-        cursor.execute(ALL_SECRETS)
-        return [f"{quoted(name)} {quoted(secret)}" for name, secret in cursor.fetchall() if secret]
-    finally:
-        connection.close()
+    # libpq tries the next member after a timeout. psycopg.connect() of version 3.1.7 gives up instead.
+    libpq = psycopg.pq.PGconn.connect(dsn.encode())
+    if libpq.status != psycopg.pq.ConnStatus.OK:
+        raise psycopg.OperationalError(libpq.error_message.decode(errors="replace"))
+    with contextlib.closing(psycopg.Connection(libpq)) as connection:
+        return [f"{quoted(name)} {quoted(secret)}" for name, secret in connection.execute(ALL_SECRETS) if secret]
 
 
 def main() -> int:
@@ -52,12 +53,12 @@ def main() -> int:
     parser.add_argument("--gateway", type=Path, default=Path("/etc/fraiseql-resilience/gateway.json"))
     parser.add_argument("--list", type=Path, default=Path("/etc/pgbouncer/userlist.txt"))
     given = parser.parse_args()
-    import psycopg2
+    import psycopg
 
     try:
         lines = asked(json.loads(given.gateway.read_text(encoding="utf-8")))
-    except psycopg2.Error as error:
-        if given.log_in or not isinstance(error, psycopg2.OperationalError):
+    except psycopg.Error as error:
+        if given.log_in or not isinstance(error, psycopg.OperationalError):
             print(error, file=sys.stderr)
             return 1
         # No primary answers, so the present secrets stay in the list.

@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [haproxy, pgbouncer, python3, python3-psycopg2]
+    resilience_packages: [haproxy, pgbouncer, python3, python3-psycopg]
 
 - name: install | Allow PgBouncer to read the host's TLS key
   ansible.builtin.user:

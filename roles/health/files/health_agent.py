@@ -484,6 +484,9 @@ def main(argv: t.Sequence[str] | None = None) -> int:
     if given.check:
         return 0
 
+    # On a busy host, this import takes longer than a check may. So it comes before the first check.
+    import psycopg  # noqa: F401
+
     looking = Looking(settings)
     answers = Answers(settings, looking.latest, looking.look)
     answers.metrics = exposition(answers, looking)

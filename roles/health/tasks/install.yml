@@ -8,7 +8,7 @@
       - python3
       - python3-httptools
       - python3-prometheus-client
-      - python3-psycopg2
+      - python3-psycopg
       - python3-uvicorn
       - python3-uvloop
 

@@ -110,6 +110,8 @@ lab_packages_always:
   - python3-httptools
   - python3-markdown-it
   - python3-prometheus-client
+  - python3-psycopg
+  # For Patroni, and for the clients of tests: psycopg 3 has no logical replication.
   - python3-psycopg2
   - python3-uvicorn
   - python3-uvloop

@@ -52,7 +52,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timezone
 from pathlib import Path
 
-import psycopg2
+import psycopg
 
 LEDGER_VERSION = 1
 #: The warning of a server that stops at once. It can arrive together with the answer to a complete commit.
@@ -144,17 +144,30 @@ class Slot:
 
 def short(error: BaseException) -> str:
     """An error on one short line: SQLSTATE, if there is one, and the first line of the message."""
-    state = getattr(error, "pgcode", None) or type(error).__name__
+    state = getattr(error, "sqlstate", None) or type(error).__name__
     lines = str(error).strip().splitlines() or [""]
     return f"{state} {lines[0]}"[:160]
 
 
-def outcome_of(error: psycopg2.Error) -> str:
-    """``failed`` only if the server said for certain that the statement is not committed."""
-    state = error.pgcode
-    if not state or state[:2] in OPEN_CLASSES or state in OPEN_STATES:
+def outcome_of(error: psycopg.Error, *, lost: bool) -> str:
+    """``failed`` only if the server said for certain that the statement is not committed.
+
+    :param lost: the session ended with the error. A FATAL or PANIC of any SQLSTATE can come after the commit record.
+    """
+    state = error.sqlstate
+    if lost or not state or state[:2] in OPEN_CLASSES or state in OPEN_STATES:
         return "unknown"
     return "failed"
+
+
+def connect(words: t.Mapping[str, t.Any]) -> t.Any:
+    """Log in, in autocommit. libpq tries a name's next address after a timeout; psycopg.connect() of 3.1.7 does not."""
+    libpq = psycopg.pq.PGconn.connect(psycopg.conninfo.make_conninfo(**words, client_encoding="UTF8").encode())
+    if libpq.status != psycopg.pq.ConnStatus.OK:
+        raise psycopg.OperationalError(libpq.error_message.decode(errors="replace"))
+    connection = psycopg.Connection(libpq)
+    connection.autocommit = True
+    return connection
 
 
 class Client:
@@ -167,6 +180,7 @@ class Client:
         self.reports = reports
         self.orders = orders
         self.connection: t.Any = None
+        self.notices: list[str] = []
 
     def work(self, seq: int, first_ns: int) -> None:
         """Attempt, report, wait for the ledger, wait for the interval. Ends when the supervisor orders it."""
@@ -207,20 +221,24 @@ class Client:
     def _try(self, seq: int) -> dict[str, t.Any]:
         try:
             if self.connection is None or self.connection.closed:
-                self.connection = psycopg2.connect(**self.settings.connection)
-                self.connection.autocommit = True
-        except psycopg2.Error as error:
+                self.connection = connect(self.settings.connection)
+                self.connection.add_notice_handler(self._note)
+        except psycopg.Error as error:
             return self._no("failed", error)
         self.slot.sent()
         try:
-            del self.connection.notices[:]
-            with self.connection.cursor() as cursor:
+            self.notices.clear()
+            # A ClientCursor sends one simple query, and prepares nothing: PgBouncer shares the server's session.
+            with psycopg.ClientCursor(self.connection) as cursor:
                 cursor.execute(INSERT, (self.settings.run, self.number, seq))
                 lsn, server, timeline, synchronous_commit = cursor.fetchone()
-        except psycopg2.Error as error:
-            answer = self._no(outcome_of(error), error)
-            self._hang_up(error)
-            return answer
+        except psycopg.Error as error:
+            outcome = outcome_of(error, lost=self.connection.closed)
+            # Close a connection that is lost, or that leads to a server that accepts no writes.
+            if outcome == "unknown" or error.sqlstate == "25006":
+                self.connection.close()
+                self.connection = None
+            return self._no(outcome, error)
         warning = self._warning(synchronous_commit)
         return {
             "outcome": "acked_unsafe" if warning else "acked",
@@ -230,13 +248,16 @@ class Client:
             "error": warning,
         }
 
+    def _note(self, notice: t.Any) -> None:
+        self.notices.append(f"{notice.severity}:  {notice.message_primary}")
+
     def _warning(self, synchronous_commit: str) -> str | None:
         """Why an acknowledged commit is not safe; None if it is safe.
 
         PostgreSQL sends a notice when the wait for a standby is cancelled. This INSERT causes no other notice, so the
         text may be in any language. Only a server that crashes right after its answer sends one, too.
         """
-        notices = [str(notice) for notice in self.connection.notices if CRASHING not in str(notice)]
+        notices = [notice for notice in self.notices if CRASHING not in notice]
         if notices:
             return notices[-1].strip().splitlines()[0][:160]
         if synchronous_commit in ("off", "local"):
@@ -246,16 +267,6 @@ class Client:
     @staticmethod
     def _no(outcome: str, error: BaseException) -> dict[str, t.Any]:
         return {"outcome": outcome, "server": None, "timeline": None, "lsn": None, "error": short(error)}
-
-    def _hang_up(self, error: psycopg2.Error) -> None:
-        """Close a connection that is lost, or that leads to a server that accepts no writes."""
-        state = error.pgcode or ""
-        if outcome_of(error) == "unknown" or state == "25006":
-            try:
-                self.connection.close()
-            except psycopg2.Error:
-                pass
-            self.connection = None
 
 
 # --- the supervisor ---------------------------------------------------------------------------------------------------
@@ -636,8 +647,8 @@ class Supervisor:
             "realtime_minus_monotonic_ns": clock_offset_ns(),
             "versions": {
                 "python": platform.python_version(),
-                "psycopg2": psycopg2.__version__.split()[0],
-                "libpq": psycopg2.__libpq_version__,
+                "psycopg": psycopg.__version__,
+                "libpq": psycopg.pq.version(),
             },
             "gateway": {key: settings.connection.get(key) for key in ("host", "port", "dbname", "sslmode")},
         }

@@ -51,7 +51,7 @@ __postgresql_unit: "{{ resilience_patroni_unit if 'managed' in __postgresql_ther
 __postgresql_packages:
   - "postgresql-{{ __postgresql_version }}"
   - "postgresql-client-{{ __postgresql_version }}"
-  - python3-psycopg2
+  - python3-psycopg
 # This file exists while the task creates the member's files. If it is left over, a run was interrupted, and its files do not count as
 # data.
 __postgresql_half_made: "{{ __postgresql_config }}.half-made"

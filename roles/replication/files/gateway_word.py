@@ -15,8 +15,8 @@ import time
 import typing as t
 from pathlib import Path
 
-import psycopg2
-from armed_state import OPTIONS, State, Told, raise_when_told
+import psycopg
+from armed_state import State, Told, connect, raise_when_told
 
 STATE = "/var/lib/fraiseql-resilience/demotion.json"
 DESCRIPTOR = "/etc/fraiseql-resilience/member.json"
@@ -144,11 +144,7 @@ def _status(pid: int) -> list[str]:
 
 
 def _connect(member: dict[str, t.Any], name: str) -> t.Any:
-    connection = psycopg2.connect(
-        host=member["socket_dir"], port=member["port"], dbname="postgres", application_name=name, options=OPTIONS
-    )
-    connection.autocommit = True
-    return connection
+    return connect(host=member["socket_dir"], port=member["port"], application_name=name)
 
 
 def parser(description: str) -> argparse.ArgumentParser:
@@ -174,7 +170,7 @@ def run(given: argparse.Namespace, move: Move) -> int:
         return state.end("stayed", str(obstacle), 1)
     except Told:
         return state.end("disarmed", "its unit was stopped", 0)
-    except (psycopg2.Error, OSError) as error:
+    except (psycopg.Error, OSError) as error:
         return state.end("failed", str(error).strip(), 1)
 
 
@@ -190,10 +186,13 @@ def _await_and_act(member: dict[str, t.Any], state: State, given: argparse.Names
     end = time.monotonic() + CATCH_UP_SECONDS
     primary.await_standbys(CATCH_UP_SECONDS)
     primary.await_archive(max(primary.patience, end - time.monotonic()))
-    listener.cursor().execute(f"LISTEN {CHANNEL}")
+    # A notification can arrive together with the answer to LISTEN.
+    words: list[str] = []
+    listener.add_notify_handler(lambda notification: words.append(notification.payload))
+    listener.execute(f"LISTEN {CHANNEL}")
     state.event("armed")
     state.write("armed")
-    if not _word_came(listener, given.token, time.monotonic() + given.deadline):
+    if not _word_came(listener, words, given.token, time.monotonic() + given.deadline):
         return state.end("expired", "the gateway did not ask for the switchover in time", 1)
     state.event("word_came")
     # The last moment at which the primary can simply go on.
@@ -205,11 +204,10 @@ def _await_and_act(member: dict[str, t.Any], state: State, given: argparse.Names
     return state.end(became, reason, 1 if reason else 0)
 
 
-def _word_came(connection: t.Any, token: str, end: float) -> bool:
-    while (left := end - time.monotonic()) > 0:
+def _word_came(connection: t.Any, words: list[str], token: str, end: float) -> bool:
+    # Connection.notifies() has no timeout before psycopg 3.2.
+    while token not in words and (left := end - time.monotonic()) > 0:
         select.select([connection], [], [], min(left, 1.0))
-        connection.poll()
-        while connection.notifies:
-            if connection.notifies.pop(0).payload == token:
-                return True
-    return False
+        connection.pgconn.consume_input()
+        words = [one.extra.decode(errors="replace") for one in iter(connection.pgconn.notifies, None)]
+    return token in words

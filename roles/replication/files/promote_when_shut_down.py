@@ -31,8 +31,8 @@ import time
 import typing as t
 from pathlib import Path
 
-import psycopg2
-from armed_state import GO, HEARD, OPTIONS, OVER, READY, WAITS, State, Told, prefix, raise_when_told
+import psycopg
+from armed_state import GO, HEARD, OVER, READY, WAITS, State, Told, connect, prefix, raise_when_told
 from blockers import END_BLOCKERS
 
 STATE = "/var/lib/fraiseql-resilience/promotion.json"
@@ -73,7 +73,7 @@ def main() -> int:
         # SIGTERM may come during the checkpoint after the promotion, or just before or after it.
         promoted = state.content.get("state") == "promoted"
         return 0 if promoted else state.end("disarmed", "its unit was stopped", 0)
-    except (psycopg2.Error, OSError) as error:
+    except (psycopg.Error, OSError) as error:
         return state.end("failed", str(error).strip(), 1)
 
 
@@ -84,11 +84,7 @@ class Promotion:
         self.member = member
         self.token = token
         self.state = state
-        self.connection = psycopg2.connect(
-            host=member["socket_dir"], port=member["port"], dbname="postgres", options=OPTIONS
-        )
-        self.connection.autocommit = True
-        self.cursor = self.connection.cursor()
+        self.cursor = connect(host=member["socket_dir"], port=member["port"]).cursor()
 
     def ask(self, statement: str, values: t.Sequence[t.Any] = ()) -> tuple[t.Any, ...]:
         self.cursor.execute(statement, values or None)
@@ -228,7 +224,7 @@ class Promotion:
             return self.state.end("failed", "pg_promote() ended, but the server is still in recovery", 1)
         (timeline,) = self.ask("SELECT ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int")
         ended = self.state.end("promoted", "", 0, timeline=timeline, promote_lsn=lsn)
-        with contextlib.suppress(Told, psycopg2.Error):
+        with contextlib.suppress(Told, psycopg.Error):
             self.archive_the_rest(old_timeline)
             raise_when_told()
             # Until the first checkpoint, the control file has the old timeline. No backup or rewind can start before.

@@ -27,8 +27,8 @@ import typing as t
 from pathlib import Path
 
 import gateway_word
-import psycopg2
-from armed_state import GO, HEARD, OPTIONS, OVER, READY, WAITS, prefix
+import psycopg
+from armed_state import GO, HEARD, OVER, READY, WAITS, connect, prefix
 from gateway_word import POLL_SECONDS, Obstacle, Primary, within
 
 #: Timeout in seconds for the shutdown checkpoint. A crash recovery would not be faster.
@@ -123,7 +123,7 @@ class Handover:
             try:
                 with contextlib.closing(login(member, candidate)) as connection:
                     self._exchange(connection.cursor())
-            except (psycopg2.Error, Obstacle) as error:
+            except (psycopg.Error, Obstacle) as error:
                 self.heard, self.problem = None, " ".join(str(error).split())
                 time.sleep(10 * POLL_SECONDS)
 
@@ -142,13 +142,10 @@ def login(member: dict[str, t.Any], candidate: str) -> t.Any:
     peer = next((peer for peer in member["peers"] if peer["name"] == candidate), None)
     if peer is None:
         raise Obstacle("it is not a member of this cluster")
-    connection = psycopg2.connect(
-        host=peer["address"], port=peer["port"], dbname="postgres", user=member["replication_user"],
-        passfile=member["replication_pgpass"], sslmode="verify-full", sslrootcert=member["ca"], options=OPTIONS,
-        connect_timeout=LOGIN_SECONDS,
+    return connect(
+        host=peer["address"], port=peer["port"], user=member["replication_user"], passfile=member["replication_pgpass"],
+        sslmode="verify-full", sslrootcert=member["ca"], connect_timeout=LOGIN_SECONDS,
     )  # fmt: skip
-    connection.autocommit = True
-    return connection
 
 
 def end_sessions(primary: Primary) -> None:

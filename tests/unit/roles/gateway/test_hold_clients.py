@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import timed_line
+
 PROGRAM = Path(__file__).resolve().parents[4] / "roles/gateway/files/hold_clients.py"
 
 
@@ -21,6 +23,8 @@ def load_program() -> t.Any:
     assert spec is not None and spec.loader is not None
     module = importlib.util.module_from_spec(spec)
     sys.modules["hold_clients"] = module
+    # On a gateway, both files are in one folder.
+    sys.modules["timed_line"] = timed_line
     spec.loader.exec_module(module)
     return module
 

@@ -219,6 +219,23 @@ def test_applications_log_in_and_the_gateway_stores_no_password(server: tls_serv
     server.sql('REVOKE resilience_clients FROM "Late"')
 
 
+def test_the_hold_talks_to_the_console(gateway: Gateway) -> None:
+    gateway.configure(asks=gateway.asks)
+    gateway.list_users()
+    gateway.start()
+    code = f"""
+import sys
+sys.path += ["{ROLE}/files", "{ROLE.parents[1]}/plugins/module_utils/core"]
+import hold_clients
+pooler = hold_clients.Pooler(dict(socket_dir="{gateway.folder}", port={gateway.port}, admin_user="pgbouncer"))
+assert pooler.version().startswith("PgBouncer") and pooler.settings()["pool_mode"] == "transaction"
+assert pooler.pause(5) and (pooler.clients(), pooler.blockers()) == (0, [])
+pooler.resume()
+pooler.resume()
+"""
+    subprocess.run(["/usr/bin/python3", "-Bc", code], check=True)
+
+
 def test_a_wrong_password_for_the_lookup_is_noticed(gateway: Gateway) -> None:
     assert gateway.read_secrets("--log-in").returncode == 0
     refused = gateway.read_secrets("--log-in", password="wrong")

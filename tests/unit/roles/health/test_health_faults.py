@@ -151,12 +151,12 @@ def test_a_frozen_postmaster_keeps_sessions_and_refuses_logins(cluster: real.Clu
 
 #: Uses each free connection slot, also those that are released later. Reports when none is left.
 TAKE_ALL = """
-import sys, time, psycopg2
+import sys, time, psycopg
 held, said = [], False
 while True:
     try:
-        held.append(psycopg2.connect(sys.argv[1]))
-    except psycopg2.OperationalError:
+        held.append(psycopg.connect(sys.argv[1]))
+    except psycopg.OperationalError:
         said = said or not print("full", flush=True)
         time.sleep(0.01)
 """

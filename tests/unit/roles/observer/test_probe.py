@@ -346,7 +346,7 @@ def load() -> t.Any:
         return module
     finally:
         sys.path.remove(str(FAKE))
-        sys.modules.pop("psycopg2", None)
+        sys.modules.pop("psycopg", None)
 
 
 program = load()
@@ -451,9 +451,10 @@ def test_errors_of_a_single_client_are_no_outage() -> None:
     ],
 )  # fmt: skip
 def test_only_a_clear_refusal_is_a_failed_attempt(state: str | None, outcome: str) -> None:
-    error = program.psycopg2.OperationalError("x")
-    error.pgcode = state
-    assert program.outcome_of(error) == outcome
+    error = program.psycopg.OperationalError("x")
+    error.sqlstate = state
+    assert program.outcome_of(error, lost=False) == outcome
+    assert program.outcome_of(error, lost=True) == "unknown"
 
 
 def test_a_slot_contains_the_newest_attempt() -> None:
@@ -489,7 +490,7 @@ def test_a_new_attempt_is_never_read_with_the_start_of_the_previous_one() -> Non
 
 def test_refused_clients_alternate_so_that_one_tries_in_every_interval(monkeypatch: pytest.MonkeyPatch) -> None:
     """The duration of an attempt does not matter. So the first success is found within one interval."""
-    monkeypatch.setitem(sys.modules, "psycopg2", ModuleType("psycopg2"))
+    monkeypatch.setitem(sys.modules, "psycopg", ModuleType("psycopg"))
     spec = importlib.util.spec_from_file_location("probe_program", PROGRAM)
     assert spec is not None and spec.loader is not None
     program = importlib.util.module_from_spec(spec)

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The probe with a real PostgreSQL: a frozen one, a crashed one, and a cancelled wait for a standby.
 
-Needs PostgreSQL's programs and a system Python with psycopg2, as on the lab's hosts. Skipped without them.
+Needs PostgreSQL's programs and a system Python with psycopg, as on the lab's hosts. Skipped without them.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ import os
 import pwd
 import shutil
 import signal
+import socket
 import subprocess
 import tempfile
 import time
@@ -42,9 +43,9 @@ def why_not() -> str | None:
         except KeyError:
             return "PostgreSQL does not run as root, and there is no user postgres"
     with contextlib.suppress(OSError, subprocess.CalledProcessError):
-        subprocess.run([PYTHON, "-c", "import psycopg2"], check=True, capture_output=True)
+        subprocess.run([PYTHON, "-c", "import psycopg"], check=True, capture_output=True)
         return None
-    return f"{PYTHON} has no psycopg2"
+    return f"{PYTHON} has no psycopg"
 
 
 REASON = why_not()
@@ -193,6 +194,34 @@ def test_a_cancelled_wait_for_a_standby_is_unsafe(server: Server, run: Run) -> N
     account = run.account()
     assert verdicts(account)["acknowledged_safely"] == "unknown"
     assert verdicts(account)["acknowledged_is_there"] == "passed"
+
+
+def test_an_error_that_ends_the_session_leaves_the_outcome_unknown(server: Server) -> None:
+    """A full disk causes a PANIC during a commit. Its SQLSTATE alone would mean that the attempt failed."""
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        words = {
+            **server.connection(),
+            "port": listener.getsockname()[1],
+            "sslmode": "disable",
+            "gssencmode": "disable",
+        }
+        code = f"""
+import probe
+settings = probe.Settings("t", None, None, {words!r})
+print(probe.Client(0, settings, probe.Slot(), 0, 0).attempt(1)["outcome"])
+"""
+        client = subprocess.Popen([PYTHON, "-Bc", code], cwd=PROGRAM.parent, stdout=subprocess.PIPE, text=True)
+        listener.settimeout(30)
+        with listener.accept()[0] as session:
+            session.recv(4096)
+            session.sendall(message(b"R", bytes(4)) + message(b"S", b"client_encoding\0UTF8\0") + message(b"Z", b"I"))
+            assert session.recv(4096).startswith(b"Q"), "the INSERT is no simple query"
+            session.sendall(message(b"E", b"SPANIC\0C53100\0MNo space left on device\0\0"))
+    assert client.communicate(timeout=30)[0] == "unknown\n"
+
+
+def message(kind: bytes, body: bytes) -> bytes:
+    return kind + (len(body) + 4).to_bytes(4, "big") + body
 
 
 def test_a_client_that_dies_while_the_probe_is_asked_to_stop_does_not_break_the_report(run: Run) -> None:

@@ -27,7 +27,7 @@ ROLES = Path(__file__).resolve().parents[4] / "roles"
 def test_senders_are_ended_while_patroni_stops_the_primary(
     monkeypatch: pytest.MonkeyPatch, answer: tuple[int, str], result: tuple[str, str]
 ) -> None:
-    monkeypatch.setitem(sys.modules, "psycopg2", ModuleType("psycopg2"))
+    monkeypatch.setitem(sys.modules, "psycopg", ModuleType("psycopg"))
     # On a member, all files are in one folder.
     monkeypatch.syspath_prepend(ROLES / "replication/files")
     switch = runpy.run_path(str(ROLES / "patroni/files/switch_when_drained.py"))["Switch"]

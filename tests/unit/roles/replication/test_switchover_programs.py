@@ -169,6 +169,23 @@ def test_only_its_own_notification_moves_the_primary(pair: Pair) -> None:
     )
 
 
+def test_a_sigterm_during_a_destructor_is_not_lost() -> None:
+    code = """
+import armed_state, signal, time
+class Result:
+    def __del__(self):
+        signal.raise_signal(signal.SIGTERM)
+armed_state.raise_when_told()
+try:
+    Result()
+    time.sleep(10)
+except armed_state.Told:
+    print("told")
+"""
+    folder = TOP / "roles/replication/files"
+    assert subprocess.check_output(["/usr/bin/python3", "-Bc", code], cwd=folder, text=True) == "told\n"
+
+
 def test_a_primary_that_restarts_by_itself_is_not_replaced(pair: Pair) -> None:
     """The standby replays a shutdown, but no program says go."""
     assert pair.arm("standby") == "armed"

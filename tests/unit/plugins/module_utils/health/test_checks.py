@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import settings_facts, written_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.timed_line import LineFailed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import (
     login,
     member_facts,
@@ -233,20 +234,12 @@ def test_the_age_of_a_heartbeat_uses_this_hosts_clock(
     assert words(server.dsns[0])[2:] == ["dbname=resilience", "user=resilience_probe"]
 
 
-class Answered(Exception):
-    """Replaces an error of psycopg2 with PostgreSQL's error code."""
-
-    def __init__(self, pgcode: str | None) -> None:
-        super().__init__("could not read file: Input/output error")
-        self.pgcode = pgcode
-
-
-def spoil_blocks(monkeypatch: pytest.MonkeyPatch, pgcode: str | None) -> None:
+def spoil_blocks(monkeypatch: pytest.MonkeyPatch, sqlstate: str | None) -> None:
     rows = Server.rows
 
     def spoilt(self: Server, sql: str, deadline: float) -> list[tuple[t.Any, ...]]:
         if "'pg_tblspc/1/PG_17_2/5/99'" in sql:
-            raise LookFailed("could not read file: Input/output error") from Answered(pgcode)
+            raise LookFailed("could not read file: Input/output error") from LineFailed("Input/output error", sqlstate)
         return rows(self, sql, deadline)
 
     monkeypatch.setattr(Server, "rows", spoilt)
@@ -262,11 +255,11 @@ def test_an_unreadable_block_is_reported_with_its_tablespace(
     assert "SELECT length(pg_read_binary_file('base/5/1259', 8192, 8192, true))" in server.asked
 
 
-@pytest.mark.parametrize("pgcode", [None, "57P01"])
+@pytest.mark.parametrize("sqlstate", [None, "57P01"])
 def test_a_block_that_could_not_be_tested_is_unknown(
-    look: t.Any, monkeypatch: pytest.MonkeyPatch, pgcode: str | None
+    look: t.Any, monkeypatch: pytest.MonkeyPatch, sqlstate: str | None
 ) -> None:
-    spoil_blocks(monkeypatch, pgcode)
+    spoil_blocks(monkeypatch, sqlstate)
     with pytest.raises(LookFailed, match="Input/output error"):
         look("storage")()
 

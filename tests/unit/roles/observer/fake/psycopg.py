@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A database for tests of the probe: what psycopg2 is to it, in a folder of files.
+"""A database for tests of the probe: what psycopg is to it, in a folder of files.
 
 The folder is in FAKE_DATABASE. ``mood`` says what the database does: ack, unsafe, not waited for, refuse, lost, hang,
 or a SQLSTATE.
@@ -15,13 +15,13 @@ import os
 import time
 import typing as t
 from pathlib import Path
+from types import SimpleNamespace
 
-__version__ = "2.9.0 (fake)"
-__libpq_version__ = 150000
+__version__ = "3.1.7"
 
 
 class Error(Exception):
-    pgcode: str | None = None
+    sqlstate: str | None = None
 
 
 class OperationalError(Error):
@@ -38,15 +38,15 @@ def _mood() -> str:
 
 def _fail(message: str, state: str | None = None) -> t.NoReturn:
     error = OperationalError(message)
-    error.pgcode = state
+    error.sqlstate = state
     raise error
 
 
-class Cursor:
+class ClientCursor:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
-    def __enter__(self) -> Cursor:
+    def __enter__(self) -> ClientCursor:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -66,11 +66,9 @@ class Cursor:
         if len(mood) == 5:
             _fail("the server says no", mood)
         if mood == "unsafe":
-            self._connection.notices.append(
-                "WARNING:  canceling wait for synchronous replication due to user request\n"
-            )
+            self._connection.warn("canceling wait for synchronous replication due to user request")
         if mood == "stops at once":
-            self._connection.notices.append("WARNING:  terminating connection due to immediate shutdown command\n")
+            self._connection.warn("terminating connection due to immediate shutdown command")
         self._row = ("0/%X" % (seq * 16 + 16), "198.18.1.11", "00000001", "local" if mood == "not waited for" else "on")
         with (_folder() / "rows").open("a") as rows:
             rows.write(f"{client} {seq}\n")
@@ -85,19 +83,26 @@ class Cursor:
 
 
 class Connection:
-    def __init__(self) -> None:
+    def __init__(self, _libpq: t.Any) -> None:
         self.autocommit = False
-        self.closed = 0
-        self.notices: list[str] = []
+        self.closed = False
 
-    def cursor(self) -> Cursor:
-        return Cursor(self)
+    def add_notice_handler(self, handler: t.Callable[[t.Any], None]) -> None:
+        self._handler = handler
+
+    def warn(self, message: str) -> None:
+        self._handler(SimpleNamespace(severity="WARNING", message_primary=message))
 
     def close(self) -> None:
-        self.closed = 1
+        self.closed = True
 
 
-def connect(**_parameters: t.Any) -> Connection:
-    if _mood() == "refuse":
-        _fail('connection to server at "gateway" failed: Connection refused')
-    return Connection()
+def _connect(_dsn: bytes) -> t.Any:
+    refusal = b'connection to server at "gateway" failed: Connection refused'
+    return SimpleNamespace(status="bad" if _mood() == "refuse" else "ok", error_message=refusal)
+
+
+conninfo = SimpleNamespace(make_conninfo=lambda **_words: "")
+pq = SimpleNamespace(
+    PGconn=SimpleNamespace(connect=_connect), ConnStatus=SimpleNamespace(OK="ok"), version=lambda: 150000
+)
