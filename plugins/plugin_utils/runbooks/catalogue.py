@@ -37,7 +37,7 @@ RUNBOOKS = TOP / "playbooks" / "runbooks"
 SHARED = RUNBOOKS / "steps.yml"
 _PARAMETER = re.compile(r"\$([A-Z][A-Z0-9_]*)")
 #: Text in a playbook that asks for an approval. Every operation begins with these tasks.
-_ASKS = re.compile(r"(?:plays|tasks)/begin\.yml|fraiseql\.resilience\.approval:")
+_ASKS = re.compile(r"plays/begin\.yml|common/authorize\.yml|fraiseql\.resilience\.approval:")
 _VARIABLE = re.compile(r"\bresilience_[a-z0-9_]+\b")
 #: Names of checks in the variables of role health.
 _COMPONENT = re.compile(r"'(\w+)':\s*(?:\{'kind'|__health_session)")
@@ -195,7 +195,8 @@ def known(of: Iterable[Source]) -> Known:
         metrics=frozenset(metrics),
         components=_components(),
         playbooks=frozenset(playbooks),
-        approved=frozenset(name for name in playbooks if "resilience_approval" in declared().inputs(name)),
+        # Not site: it asks only if it changes the configuration of a running cluster.
+        approved=frozenset(name for name in playbooks if "begin" in declared().parts(name)),
         modules=dict(_modules()),
         variables=frozenset(declared().options),
         units=frozenset(_units()),

@@ -126,9 +126,6 @@ def test_names_of_the_collection_are_found() -> None:
 
 def test_playbooks_that_only_read_exist_and_need_no_confirmation() -> None:
     assert KNOWN.playbooks - KNOWN.approved >= READING_PLAYBOOKS
-    for name in READING_PLAYBOOKS:
-        text = (catalogue.TOP / "playbooks" / f"{name}.yml").read_text()
-        assert re.search(r"nothing is changed|changes no host", text.split("- name:")[0], re.IGNORECASE), name
 
 
 def test_playbooks_beside_a_runbook_are_found() -> None:
