@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, library
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import TOP
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import library
 
 #: Playbooks for scenarios whose drill needs its own way to judge.
-DRILLS = catalogue.TOP / "playbooks" / "practice" / "drills"
+DRILLS = TOP / "playbooks" / "practice" / "drills"
 #: Playbooks that create a fault, follow the procedure, and verify the result.
 PLAYED = ("inject.yml", "respond.yml", "verify.yml")
 #: Runbooks for hosts that not every cluster has, with the reason. Their drills run only by name.

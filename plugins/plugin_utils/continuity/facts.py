@@ -36,6 +36,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import severities
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity.source import Source
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import TOP
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, library
 
 #: Returns a variable of the cluster, or None.
@@ -49,7 +50,7 @@ UNFINISHED = proof.Doubt(
 
 def site(cluster: str, variables: Mapping[str, t.Any], setting: Setting) -> Site:
     """Needs the groups by function that each playbook creates first."""
-    defaults = catalogue.loaded((catalogue.TOP / "roles/cluster/defaults/main.yml").read_text(encoding="utf-8"))
+    defaults = catalogue.loaded((TOP / "roles/cluster/defaults/main.yml").read_text(encoding="utf-8"))
 
     def value(name: str) -> t.Any:
         return setting(name) or defaults[name]

@@ -19,10 +19,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.mod
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.schema import violations_by_path
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.documents import SCHEMAS
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import TOP
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
 NAME, VARIABLE = "continuity.yml", "resilience_continuity_file"
-EXAMPLE = catalogue.TOP / "docs" / "continuity.example.yml"
+EXAMPLE = TOP / "docs" / "continuity.example.yml"
 OPTIONAL: t.Final[Plan] = {"risks": {}, "duties": {}, "stakeholders": {}, "messages": {}, "prices": {}, "done": []}
 #: A few nested aliases can expand to billions of values.
 MOST_VALUES = 50_000

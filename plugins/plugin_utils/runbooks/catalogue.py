@@ -47,7 +47,7 @@ _HAZARD = re.compile(r'Hazard\(\s*"(\w+)"')
 _READING = "postgresql"
 
 
-class _Dates(LOADER):  # type: ignore[misc, valid-type]
+class _Dates(LOADER):  # type: ignore[misc]
     """Reads dates as text, because a JSON schema needs text."""
 
 

@@ -135,7 +135,7 @@ def test_playbooks_beside_a_runbook_are_found() -> None:
     called = catalogue.own(catalogue.RUNBOOKS, paused)
     assert called == {name: f"fraiseql.resilience.runbooks.replay_paused.{name}" for name in ("respond", "verify")}
     assert catalogue.own(Path("/srv/books"), paused)["respond"] == "/srv/books/replay_paused/respond.yml"
-    tests = [one for one in KNOWN.expressions if "steps.look.said" in one]
+    tests = [one for one in KNOWN.expressions if "steps.look.codes" in one]
     assert tests and not any(KNOWN.expressions[one].wrong for one in tests)
 
 
