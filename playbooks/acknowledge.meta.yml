@@ -8,7 +8,7 @@ argument_specs:
   acknowledge:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.acknowledge -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.acknowledge -e resilience_cluster=orders
       … -e resilience_alert=NoPrimary            needed if several alerts fire
       … -e resilience_requester=anna             your name, if several people share the login
     includes: [known_cluster]

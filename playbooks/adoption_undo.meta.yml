@@ -7,6 +7,6 @@ argument_specs:
   adoption_undo:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.adoption_undo -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.adoption_undo -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin]
     options: {}

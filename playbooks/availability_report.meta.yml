@@ -8,7 +8,7 @@ argument_specs:
   availability_report:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.availability_report -e resilience_cluster=orders -e resilience_report_month=2026-11
+      ansible-playbook -i inventory.yml fraiseql.resilience.availability_report -e resilience_cluster=orders -e resilience_report_month=2026-11
       …                                                        without a month: the last 30 days
       … -e resilience_report_directory=/srv/reports
     includes: [known_cluster]

@@ -10,7 +10,7 @@ argument_specs:
   awx:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.awx -e resilience_cluster=orders -e @awx.yml --ask-vault-pass
+      ansible-playbook -i inventory.yml fraiseql.resilience.awx -e resilience_cluster=orders -e @awx.yml --ask-vault-pass
     includes: [known_cluster]
     options:
       aap_hostname:

@@ -9,7 +9,7 @@ argument_specs:
   backup:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.backup -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.backup -e resilience_cluster=orders
       … -e resilience_backup_type=full -e resilience_backup_repo=2        (default: incr, repository 1)
     includes: [known_cluster]
     options:

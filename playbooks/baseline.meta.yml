@@ -6,7 +6,7 @@ argument_specs:
   baseline:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.baseline -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.baseline -e resilience_cluster=orders -e resilience_confirm=orders
       … -e resilience_baseline_mode=replace
                                           replace the old baseline, after the service was made faster or slower on purpose
       … -e resilience_baseline_weeks=2

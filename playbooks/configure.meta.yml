@@ -12,8 +12,8 @@ argument_specs:
   configure:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.configure -e resilience_cluster=orders --check --diff               # the plan, and the drift
-      ansible-playbook fraiseql.resilience.configure -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.configure -e resilience_cluster=orders --check --diff               # the plan, and the drift
+      ansible-playbook -i inventory.yml fraiseql.resilience.configure -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin, configuration_trial, switchover]
     binds: [roles, resilience_key_escrow]
     options:

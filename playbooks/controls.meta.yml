@@ -9,7 +9,7 @@ argument_specs:
   controls:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.controls -e resilience_cluster=lab -e resilience_confirm=lab
+      ansible-playbook -i inventory.yml fraiseql.resilience.controls -e resilience_cluster=lab -e resilience_confirm=lab
       … -e '{"resilience_controls": ["wal_gap", "wrong_key"]}'
     includes: [begin]
     options:

@@ -8,7 +8,7 @@ argument_specs:
   detect:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.detect -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.detect -e resilience_cluster=orders
       … -e resilience_detection_within=30        repeat for up to 30 s, until a runbook matches
       … -e resilience_detection_file=detected.json
       … -e resilience_severity=sev1              set the severity; a lower one than detected needs resilience_severity_reason

@@ -7,7 +7,7 @@ argument_specs:
   drill:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.drill -e resilience_cluster=lab -e resilience_confirm=lab \
+      ansible-playbook -i inventory.yml fraiseql.resilience.drill -e resilience_cluster=lab -e resilience_confirm=lab \
         -e resilience_scenario=planned_switchover
     includes: [begin, runbook, incident]
     binds: ["resilience_restore_*", "resilience_table*"]

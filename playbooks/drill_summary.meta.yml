@@ -9,7 +9,7 @@ argument_specs:
   drill_summary:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.drill_summary -e resilience_cluster=lab -e resilience_evidence_series=<word>
+      ansible-playbook -i inventory.yml fraiseql.resilience.drill_summary -e resilience_cluster=lab -e resilience_evidence_series=<word>
     includes: [known_cluster]
     options:
       resilience_evidence_series:

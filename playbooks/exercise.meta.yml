@@ -6,7 +6,7 @@ argument_specs:
   exercise:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due
+      ansible-playbook -i inventory.yml fraiseql.resilience.exercise -e resilience_cluster=orders     # the review: what is due
       … -e resilience_exercise_mode=tabletop -e resilience_runbook=region_lost            # pages for players and facilitator, and a record
       … -e resilience_exercise_mode=communication                                         # a real message to each contact
     includes: [known_cluster]

@@ -8,8 +8,8 @@ argument_specs:
   failback:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.failback -e resilience_cluster=orders --check           # the plan
-      ansible-playbook fraiseql.resilience.failback -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.failback -e resilience_cluster=orders --check           # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.failback -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin, rejoin, switchover]
     options:
       resilience_home_region:

@@ -8,8 +8,8 @@ argument_specs:
   failover:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.failover -e resilience_cluster=orders --check           # the plan
-      ansible-playbook fraiseql.resilience.failover -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.failover -e resilience_cluster=orders --check           # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.failover -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin]
     options:
       resilience_candidate:

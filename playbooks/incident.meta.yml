@@ -7,7 +7,7 @@ argument_specs:
   incident:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.incident -e resilience_cluster=orders                          # the open incidents
+      ansible-playbook -i inventory.yml fraiseql.resilience.incident -e resilience_cluster=orders                          # the open incidents
       … -e resilience_incident_mode=opened -e resilience_severity=sev1 -e '{"resilience_incident_summary": "no order can be saved"}'
       … -e resilience_incident_mode=noted -e '{"resilience_incident_note": "restarted PgBouncer"}'
       … -e resilience_incident_mode=closed

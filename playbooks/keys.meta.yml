@@ -6,6 +6,6 @@ argument_specs:
   keys:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.keys -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.keys -e resilience_cluster=orders
     includes: [known_cluster]
     options: {}

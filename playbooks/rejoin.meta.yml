@@ -9,8 +9,8 @@ argument_specs:
   rejoin:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders --check             # the plan
-      ansible-playbook fraiseql.resilience.rejoin -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.rejoin -e resilience_cluster=orders --check             # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.rejoin -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin]
     options:
       resilience_accept_loss:

@@ -9,7 +9,7 @@ argument_specs:
   repository_audit:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.repository_audit -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.repository_audit -e resilience_cluster=orders
     includes: [known_cluster]
     options:
       resilience_s3_address:

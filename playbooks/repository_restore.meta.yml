@@ -9,8 +9,8 @@ argument_specs:
   repository_restore:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.repository_restore -e resilience_cluster=orders --check            # the plan
-      ansible-playbook fraiseql.resilience.repository_restore -e resilience_cluster=orders -e resilience_confirm=orders \
+      ansible-playbook -i inventory.yml fraiseql.resilience.repository_restore -e resilience_cluster=orders --check            # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.repository_restore -e resilience_cluster=orders -e resilience_confirm=orders \
         -e '{"resilience_repository_before": "2026-11-26 09:41:07+00"}'
     includes: [begin]
     options:

@@ -8,7 +8,7 @@ argument_specs:
   restore:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.restore -e resilience_cluster=orders -e resilience_restore_type=time \
+      ansible-playbook -i inventory.yml fraiseql.resilience.restore -e resilience_cluster=orders -e resilience_restore_type=time \
         -e '{"resilience_restore_target": "2026-11-23 09:41:00+00"}' --check                       # the plan
       … -e resilience_confirm=orders                                                             # the restore
     includes: [begin]

@@ -6,6 +6,6 @@ argument_specs:
   restore_commit:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.restore_commit -e resilience_cluster=orders -e resilience_confirm=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.restore_commit -e resilience_cluster=orders -e resilience_confirm=orders
     includes: [begin]
     options: {}

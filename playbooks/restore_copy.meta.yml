@@ -6,7 +6,7 @@ argument_specs:
   restore_copy:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.restore_copy -e resilience_cluster=orders -e resilience_copy_host=pg-b1 \
+      ansible-playbook -i inventory.yml fraiseql.resilience.restore_copy -e resilience_cluster=orders -e resilience_copy_host=pg-b1 \
         -e 'resilience_restore_time="2026-12-18 16:18:57+00"'
     includes: [known_cluster]
     options:

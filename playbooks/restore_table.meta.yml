@@ -11,7 +11,7 @@ argument_specs:
   restore_table:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.restore_table -e resilience_cluster=orders -e resilience_table=shop.public.invoices \
+      ansible-playbook -i inventory.yml fraiseql.resilience.restore_table -e resilience_cluster=orders -e resilience_table=shop.public.invoices \
         -e 'resilience_restore_time="2026-12-18 16:18:57+00"' --check                             # check whether it can be restored
     includes: [known_cluster]
     options:

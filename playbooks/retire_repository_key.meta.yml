@@ -7,7 +7,7 @@ argument_specs:
   retire_repository_key:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.retire_repository_key -e resilience_cluster=orders -e resilience_retire_generation=1 --check
+      ansible-playbook -i inventory.yml fraiseql.resilience.retire_repository_key -e resilience_cluster=orders -e resilience_retire_generation=1 --check
       … -e resilience_confirm=orders
     includes: [begin]
     binds: ["resilience_cipher_*", resilience_key_escrow]

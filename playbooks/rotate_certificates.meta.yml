@@ -12,7 +12,7 @@ argument_specs:
     examples: |
       resilience_tls_ca, resilience_tls_cert, resilience_tls_key: the new files on the control node
 
-      ansible-playbook fraiseql.resilience.rotate_certificates -e resilience_cluster=orders --check          # days left, and the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.rotate_certificates -e resilience_cluster=orders --check          # days left, and the plan
       … -e resilience_confirm=orders                                                                   # the rotation
     includes: [begin]
     binds: [resilience_tls_ca]

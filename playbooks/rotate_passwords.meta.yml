@@ -12,7 +12,7 @@ argument_specs:
       resilience_password_generation: 2
       resilience_replication_password, resilience_monitor_password, resilience_probe_password: the new ones
 
-      ansible-playbook fraiseql.resilience.rotate_passwords -e resilience_cluster=orders --check         # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.rotate_passwords -e resilience_cluster=orders --check         # the plan
       … -e resilience_confirm=orders                                                               # the rotation
     includes: [begin, site]
     binds: [roles, resilience_key_escrow]

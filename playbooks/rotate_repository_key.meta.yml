@@ -12,7 +12,7 @@ argument_specs:
       resilience_cipher_passphrase: <the new one>        resilience_cipher_generation: 2
       resilience_cipher_passphrases_old: {1: <the one before>}
 
-      ansible-playbook fraiseql.resilience.rotate_repository_key -e resilience_cluster=orders --check         # the plan
+      ansible-playbook -i inventory.yml fraiseql.resilience.rotate_repository_key -e resilience_cluster=orders --check         # the plan
       … -e resilience_confirm=orders                                                                  # the rotation
     includes: [begin]
     binds: ["resilience_cipher_*", resilience_key_escrow]

@@ -8,7 +8,7 @@ argument_specs:
   status:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.status -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.status -e resilience_cluster=orders
       … -e resilience_status_file=status.json
       … -e resilience_verification_days=2      how old the last restore of a backup may be; 7 by default
       … -e resilience_client_timeout=30        seconds that a commit may take; 10 by default

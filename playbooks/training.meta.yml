@@ -5,7 +5,7 @@ argument_specs:
   training:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.training -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_trainee=anna
+      ansible-playbook -i inventory.yml fraiseql.resilience.training -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_trainee=anna
       … -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_training_mode=ended      # or given_up
       … --check                                                                                     # what could be drawn
     includes: [begin]

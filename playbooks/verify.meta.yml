@@ -7,8 +7,8 @@ argument_specs:
   verify:
     short_description: *purpose
     examples: |
-      ansible-playbook fraiseql.resilience.verify -e resilience_cluster=orders --check      # show what would be restored, and the free space
-      ansible-playbook fraiseql.resilience.verify -e resilience_cluster=orders
+      ansible-playbook -i inventory.yml fraiseql.resilience.verify -e resilience_cluster=orders --check      # show what would be restored, and the free space
+      ansible-playbook -i inventory.yml fraiseql.resilience.verify -e resilience_cluster=orders
       … -e resilience_verify_level=full -e resilience_verify_repo=2
     includes: [known_cluster]
     options:

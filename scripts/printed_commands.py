@@ -24,6 +24,8 @@ from pathlib import Path
 
 import yaml
 
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import declared
+
 TOP = Path(__file__).resolve().parents[1]
 COLLECTION = "fraiseql.resilience."
 PROGRAM = "ansible-playbook"
@@ -101,7 +103,9 @@ def faults(command: Printed) -> list[str]:
     # A playbook that only uses the control node needs no inventory.
     found = ["it names no inventory"] if "resilience_cluster" in command.variables and "-i" not in command.words else []
     found += [f"nothing reads the variable {name}" for name in command.variables if name not in known()]
-    asks = "resilience_confirm" in path.read_text(encoding="utf-8")
+    # The playbooks of runbooks declare no inputs.
+    inputs = declared().inputs(command.playbook) if "." not in command.playbook else path.read_text(encoding="utf-8")
+    asks = "resilience_confirm" in inputs
     if asks and "--check" not in command.words and "resilience_confirm" not in command.variables:
         reads = command.playbook == "runbook" and command.variables.get("resilience_runbook_mode") != "run"
         found += [] if reads else ["it lacks resilience_confirm"]
@@ -130,7 +134,9 @@ def for_lab(command: Printed, inventory: str) -> str | None:
 
 def in_lab(inventory: str) -> list[str]:
     """Return each different command that a lab can run, without those that create and remove a lab."""
-    found = [for_lab(one, inventory) for one in printed() if not one.playbook.startswith("lab_")]
+    # The examples of the reference repeat those of the other pages.
+    shown = [one for one in printed() if not one.place.startswith("docs/reference/playbooks/")]
+    found = [for_lab(one, inventory) for one in shown if not one.playbook.startswith("lab_")]
     commands = sorted(filter(None, found))
     # Some pages quote every value, others only where the shell needs it.
     return list({re.sub("['\"]", "", command): command for command in commands}.values())
