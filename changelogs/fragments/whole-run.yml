@@ -26,7 +26,8 @@ bugfixes:
     failover, restore - the last commits of a primary that waited for no standby are lost only with resilience_accept_loss, unless the
     protection is async. A failover passed without a word if the primary was alone in its region. status warns about such a primary.
   - >-
-    configure - a change that needs no switchover no longer ends with an error. Nor does the runbook split_brain in check mode, at its rejoin.
+    configure - a change that needs no switchover, or a change with Patroni, no longer ends with an error.
+    Nor does the runbook split_brain in check mode, at its rejoin.
   - >-
     runbook - a run that ends because its failover refused prints the command of that playbook. It printed no command.
   - >-
