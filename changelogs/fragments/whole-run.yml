@@ -1,5 +1,6 @@
 ---
 bugfixes:
+  - verify - a good backup no longer fails because a table gained or lost a column, or was replaced, while the manifest was taken.
   - >-
     "Nothing was changed." stands at the end of a failed run, and only if no task changed anything on any host. Errors of single tasks no
     longer say it.

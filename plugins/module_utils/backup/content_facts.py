@@ -35,6 +35,9 @@ BEGIN_SECONDS = 10.0
 WAITED_FOR_SECONDS = 2.0
 POLL_SECONDS = 0.05
 CONFLICT = "conflict with recovery"
+ALTERED = "it was rewritten or altered while it was read"
+#: PostgreSQL's errors for a table or a column that was dropped or renamed after the snapshot.
+GONE = re.compile(r'ERROR: +(relation|column|schema) ".*" does not exist')
 #: PostgreSQL's errors for a row of more than 1 GB as text. A size with more digits comes from damaged data.
 TOO_LARGE = re.compile(r"invalid memory alloc request size \d{10}$|out of memory$|string buffer exceeds")
 
@@ -313,4 +316,9 @@ def _take_in(found: Content, database: str, done: Completed) -> None:
 def _reason(complaint: str) -> str:
     if CONFLICT in complaint:
         return f"reading was cancelled by a {CONFLICT}"
-    return (complaint.splitlines() or ["it was rewritten while it was read"])[-1][:300]
+    return (complaint.splitlines() or [ALTERED])[-1][:300]
+
+
+def was_disturbed(found: Content) -> bool:
+    """Whether replay has kept a relation from being read, by cleanup or by a migration."""
+    return any(CONFLICT in reason or reason == ALTERED or GONE.search(reason) for reason in found.unseen.values())

@@ -13,11 +13,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_facts
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.content_facts import (
-    CONFLICT,
-    Content,
-    Limits,
-)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.content_facts import Content, Limits
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -32,7 +28,7 @@ SELECT CASE WHEN pg_is_in_recovery()
                          (SELECT min_recovery_end_timeline FROM pg_control_recovery())))
   ELSE ('x' || substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8))::bit(32)::int END
 """
-#: Seconds that replay may stay paused in the second attempt, if cleanup on the primary cancelled the first one.
+#: Seconds that replay may stay paused in the second attempt, if cleanup or a migration has disturbed the first one.
 HOLD_SECONDS = 30.0
 #: Bytes. Larger files in a configuration directory are not configuration.
 FILE_BYTES = 2**20
@@ -104,12 +100,12 @@ def summary(manifest: t.Mapping[str, t.Any]) -> dict[str, t.Any]:
 
 
 def _of_standby(server: LocalServer, limits: Limits) -> tuple[str, Content]:
-    """Read the standby. Try once more if replay went on, or cancelled a query; then replay may stay paused longer."""
+    """Read the standby. Try once more if replay went on, or disturbed a query; then replay may stay paused longer."""
     try:
         lsn, found = content_facts.of_standby(server, limits)
     except UnknownError:
         return content_facts.of_standby(server, limits)
-    if any(CONFLICT in reason for reason in found.unseen.values()):
+    if content_facts.was_disturbed(found):
         return content_facts.of_standby(server, replace(limits, hold=max(limits.hold, HOLD_SECONDS)))
     return lsn, found
 

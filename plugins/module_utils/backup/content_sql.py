@@ -27,14 +27,16 @@ IN_PLACE = (
     "relfrozenxid", "relminmxid", "datfrozenxid", "datminmxid", "dathasloginevt",
 )  # fmt: skip
 #: All relations with content; planner statistics are not content. ``narrow``: the fastest column for counting rows,
-#: which is the first one with a fixed width. ``steady``: the columns that are not changed in place.
+#: which is the first one with a fixed width. ``steady``: the columns that are not changed in place. Without this list,
+#: COPY would also write a column that was added after the snapshot.
 RELATIONS = f"""
 SELECT c.oid, n.nspname, c.relname, c.relfilenode, format('%I.%I', n.nspname, c.relname) AS name,
        (SELECT format('(%I)', attname) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
          AND attgenerated = '' ORDER BY attlen < 0, attnum LIMIT 1) AS narrow,
-       CASE WHEN c.oid IN ('pg_class'::regclass, 'pg_database'::regclass) THEN
-         (SELECT format('(%s)', string_agg(quote_ident(attname), ', ' ORDER BY attnum)) FROM pg_attribute
-           WHERE attrelid = c.oid AND attnum > 0 AND attname <> ALL ('{{{",".join(IN_PLACE)}}}')) END AS steady,
+       (SELECT '(' || string_agg(quote_ident(attname), ', ' ORDER BY attnum) || ')' FROM pg_attribute
+         WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+           AND NOT (c.oid IN ('pg_class'::regclass, 'pg_database'::regclass)
+                    AND attname = ANY ('{{{",".join(IN_PLACE)}}}'))) AS steady,
        pg_relation_size(c.oid) + coalesce(pg_relation_size(nullif(c.reltoastrelid, 0)), 0) AS bytes,
        pg_stat_get_tuples_inserted(c.oid) + pg_stat_get_tuples_updated(c.oid)
          + pg_stat_get_tuples_deleted(c.oid) AS written
@@ -73,12 +75,15 @@ SELECT json_build_object('counts', json_build_object(
 """
 #: Three statements for a relation. If one fails, the next ones do not run. COPY of a table runs no code of its owner,
 #: but a SELECT would: the planner calls functions in expressions of indexes and statistics. The last statement finds a
-#: table that was rewritten since the snapshot, because its rows have another order.
+#: table that was rewritten or replaced since the snapshot, or has lost a column: a query of the catalog sees the
+#: snapshot, but these functions see the present, as COPY does.
 COPY = r"""format(
-    'SELECT %L; COPY %I.%I %s TO STDOUT (ENCODING ''SQL_ASCII''); SELECT %L WHERE %s IN (0, pg_relation_filenode(%s))',
+    'SELECT %L; COPY %I.%I %s TO STDOUT (ENCODING ''SQL_ASCII''); SELECT %L WHERE %s IN (0, pg_relation_filenode(%L))'
+    || ' AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = %L AND attnum > 0 AND NOT attisdropped'
+    || ' AND has_column_privilege(attrelid, attnum, ''SELECT'') IS NULL)',
     '\' || json_build_object('begin', name), nspname, relname, CASE WHEN hashed THEN steady ELSE narrow END,
     '\' || json_build_object('end', json_build_object(name, json_build_object(
-      {more}'hashed', hashed, 'bytes', bytes, 'written', coalesce(written, 0)))), relfilenode, oid)"""
+      {more}'hashed', hashed, 'bytes', bytes, 'written', coalesce(written, 0)))), relfilenode, name, oid)"""
 #: Reads each relation, the largest one first. The rollback keeps the snapshot, ends an error, and releases the
 #: relation's lock. Thousands of locks would fill the lock table, which replay and all other sessions need, too.
 #: A prepared statement survives the rollback, so it marks a relation that could not be read.

@@ -257,6 +257,34 @@ def test_content_that_changed_on_a_primary_is_unknown(protected: Protected) -> N
     assert checks["content: the manifest saw everything"].verdict.value == "unknown"
 
 
+#: By table: what happens to it after the snapshot.
+MIGRATIONS = {
+    "widened": "ALTER TABLE widened ADD more int DEFAULT 7",
+    "narrowed": "ALTER TABLE narrowed DROP b",
+    "refilled": "ALTER TABLE refilled DROP b, ADD b int",
+    "swapped": "ALTER TABLE swapped RENAME TO earlier; CREATE TABLE swapped AS SELECT 3 AS a, 4 AS b",
+    "emptied": "TRUNCATE emptied",
+}
+
+
+def test_a_migration_during_the_reading_gives_no_wrong_hash(
+    protected: Protected, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    server, migrated = server_of(protected.primary), protected.folder / "migrated"
+    protected.primary.sql("; ".join(f"CREATE TABLE {name} AS SELECT 1 AS a, 2 AS b" for name in MIGRATIONS))
+    before = content_facts._whole(server, content_facts.Limits()).databases["postgres"]["relations"]
+    monkeypatch.setattr(content_sql, "PIPE", f"\\! until [ -e {migrated} ]; do sleep 0.1; done\n{content_sql.PIPE}")
+    reading = content_facts.Reading(server, content_facts.Limits(timeout=120))
+    reading.begin(["postgres"])
+    protected.primary.sql("; ".join(MIGRATIONS.values()))
+    migrated.touch()
+    found = reading.end()
+    protected.primary.sql(f"DROP TABLE earlier, {', '.join(MIGRATIONS)}")
+    assert found.databases["postgres"]["relations"]["public.widened"]["hash"] == before["public.widened"]["hash"]
+    assert found.unseen.keys() == {f"postgres: public.{name}" for name in MIGRATIONS.keys() - {"widened"}}
+    assert content_facts.was_disturbed(found)
+
+
 def test_maintenance_does_not_change_the_hash_of_a_catalog(protected: Protected) -> None:
     """Autovacuum updates some columns in place, so older snapshots see the new values."""
 
