@@ -28,7 +28,7 @@ IN_PLACE = (
 )  # fmt: skip
 #: All relations with content; planner statistics are not content. ``narrow``: the fastest column for counting rows,
 #: which is the first one with a fixed width. ``steady``: the columns that are not changed in place. Without this list,
-#: COPY would also write a column that was added after the snapshot.
+#: COPY would also write a column that was added after the snapshot. It is null if a name may be no valid UTF-8.
 RELATIONS = f"""
 SELECT c.oid, n.nspname, c.relname, c.relfilenode, format('%I.%I', n.nspname, c.relname) AS name,
        (SELECT format('(%I)', attname) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
@@ -36,7 +36,8 @@ SELECT c.oid, n.nspname, c.relname, c.relfilenode, format('%I.%I', n.nspname, c.
        (SELECT '(' || string_agg(quote_ident(attname), ', ' ORDER BY attnum) || ')' FROM pg_attribute
          WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
            AND NOT (c.oid IN ('pg_class'::regclass, 'pg_database'::regclass)
-                    AND attname = ANY ('{{{",".join(IN_PLACE)}}}'))) AS steady,
+                    AND attname = ANY ('{{{",".join(IN_PLACE)}}}'))
+        HAVING getdatabaseencoding() <> 'SQL_ASCII' OR bool_and(attname ~ '^[ -~]+$')) AS steady,
        pg_relation_size(c.oid) + coalesce(pg_relation_size(nullif(c.reltoastrelid, 0)), 0) AS bytes,
        pg_stat_get_tuples_inserted(c.oid) + pg_stat_get_tuples_updated(c.oid)
          + pg_stat_get_tuples_deleted(c.oid) AS written

@@ -166,3 +166,10 @@ def test_a_missing_locale_is_named_and_fails_no_backup(
 def test_a_missing_locale_does_not_hide_damage() -> None:
     text = 'btree index "a":\n    ERROR:  could not create locale "xx"\nheap table "b", block 0:\n    xmin 9 is invalid'
     assert verification_rules.structure(2, text, thorough=False).verdict is Verdict.FAILED
+
+
+def test_a_column_whose_name_is_no_utf8_is_hashed(cluster: real.Cluster) -> None:
+    cluster.sql("CREATE DATABASE old TEMPLATE template0 ENCODING SQL_ASCII LOCALE 'C'")
+    latin1 = r"DO $$BEGIN EXECUTE format('CREATE TABLE public.menu AS SELECT 1 AS %I', E'caf\xe9'); END$$"
+    assert LocalServer.of(member(cluster), command.run).script("old", latin1, timeout=60).stderr == ""
+    assert content(cluster)["databases"]["old"]["relations"]["public.menu"]["hash"]
