@@ -97,7 +97,9 @@ class OnCall:
         failed = failures(output)[-1:] if code else []
         error = str(failed[0].get("msg")) if failed else f"exit code {code}" if code else ""
         self._note(f"{playbook} {'passed' if code == 0 else f'failed: {error[:600]}'}")
-        advised = self._chosen(PRINTED.findall(output)) or "".join(one.get("next_command") or "" for one in failed)
+        # The result repeats the commands of all hosts that failed, but the error is that of the last one.
+        printed = PRINTED.findall(output.partition("\nRESULT *")[0])
+        advised = self._chosen(printed) or "".join(one.get("next_command") or "" for one in failed)
         if ACCEPT in advised and ACCEPT not in command:
             if loss := LOSS.search(error) or LOSS.search(output):
                 # The age was measured at some time during the run. The candidate knows the moment.
