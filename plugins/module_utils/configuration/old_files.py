@@ -46,7 +46,10 @@ def read(places: t.Iterable[Place], *, partly: bool = False) -> Files:
         path = Path(place.path)
         names = [path]
         if "*" in path.name:
-            names = [name for name in sorted(path.parent.glob(path.name)) if str(name) != RETURNS]
+            # Python leaves a directory __pycache__ beside programs.
+            names = [
+                one for one in sorted(path.parent.glob(path.name)) if str(one) != RETURNS and not os.path.isdir(one)
+            ]
         for name in names:
             try:
                 file = _read(name)
