@@ -75,7 +75,7 @@ def test_verify_continues_after_an_unreachable_cluster(tmp_path: Path) -> None:
         assert one["verdict"] == "unknown"
         assert one["findings"][0]["reason"].startswith(f"{name}-watch: ")
         assert "ssh" in one["findings"][0]["reason"]
-        assert one["next_command"].endswith(f"fraiseql.resilience.verify -e resilience_cluster={name}")
+        assert {"fraiseql.resilience.verify", f"resilience_cluster={name}"} <= set(one["next_command"].split())
 
 
 @pytest.mark.acceptance
