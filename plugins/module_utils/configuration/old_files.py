@@ -46,10 +46,7 @@ def read(places: t.Iterable[Place], *, partly: bool = False) -> Files:
         path = Path(place.path)
         names = [path]
         if "*" in path.name:
-            # Python leaves a directory __pycache__ beside programs.
-            names = [
-                one for one in sorted(path.parent.glob(path.name)) if str(one) != RETURNS and not os.path.isdir(one)
-            ]
+            names = [name for name in sorted(path.parent.glob(path.name)) if str(name) != RETURNS]
         for name in names:
             try:
                 file = _read(name)
@@ -68,7 +65,8 @@ def _read(path: Path) -> File | None:
             with owned_files.opened(path) as file:
                 status, content = os.fstat(file.fileno()), file.read(MOST_BYTES + 1)
             user, group = pwd.getpwuid(status.st_uid).pw_name, grp.getgrgid(status.st_gid).gr_name
-        except (FileNotFoundError, owned_files.NotAFileError):
+        # Python leaves a directory __pycache__ beside programs.
+        except (FileNotFoundError, IsADirectoryError, owned_files.NotAFileError):
             return None
         except (OSError, KeyError) as error:
             raise UnknownError(f"{path} cannot be read: {error}") from error
