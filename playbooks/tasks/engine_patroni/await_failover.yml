@@ -63,21 +63,36 @@
     primary_within: "{{ resilience_patroni_patience_seconds | default(120) }}"
   register: taken_over
 
+# Patroni's REST API still lists members from its cache when etcd has no quorum.
+- name: engine_patroni | await_failover | Ask etcd for the members if none was promoted
+  fraiseql.resilience.shell_info:
+    cmd: cd / && timeout 20 runuser --user=postgres -- patronictl --config-file {{ config | quote }} list
+  vars:
+    config: "{{ resilience_patroni_config | default('/etc/patroni/config.yml', true) }}"
+  loop: "{{ taken_over.members | selectattr('ssh_answers') | map(attribute='name') if taken_over.primary is none else [] }}"
+  delegate_to: "{{ item }}"
+  ignore_unreachable: true
+  failed_when: false
+  register: etcd_asked
+
 - name: engine_patroni | await_failover | Check that Patroni promoted a member
   fraiseql.resilience.require:
     that: taken_over.primary is not none
     message: >-
-      Patroni promoted no member: {{ taken_over.hazards | map(attribute='detail') | join('; ') }}
+      Patroni promoted no member{{ '' if etcd_answers else ', and patronictl cannot read etcd' }}: {{ taken_over.hazards | map(attribute='detail') | join('; ') }}
     next_step: >-
-      run patronictl list on a member, repair the members that it shows as failed, then run this command again: it continues from here.
+      {{ repair_members if etcd_answers else repair_etcd }}, then run this command again: it continues from here.
       Avoid patronictl failover: it can promote a member that lacks committed rows{{ or_restore if no_candidate else '' }}
     next_playbook: "{{ 'restore' if no_candidate else omit }}"
     next_variables: {}
     changed: true
   vars:
+    etcd_answers: "{{ 0 in etcd_asked.results | default([]) | map(attribute='rc', default=1) }}"
+    repair_members: run patronictl list on a member, repair the members that it shows as failed
+    repair_etcd: make sure that a member runs, and that etcd.service runs on most of its hosts and has disk space
     # Patroni promotes only the last leader or its synchronous standby. Here etcd and all hosts answer, and no member replays its WAL.
     no_candidate: >-
-      {{ taken_over.patroni.seen and taken_over.patroni.leader is none
+      {{ etcd_answers and taken_over.patroni.seen and taken_over.patroni.leader is none
          and taken_over.members | rejectattr('ssh_answers') | length == 0 and 'starting' not in taken_over.members | map(attribute='standing') }}
     or_restore: >-
       . If the last leader has lost its data, restore the newest state with the command below. It refuses if a member has newer commits

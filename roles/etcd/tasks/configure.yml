@@ -7,6 +7,12 @@
   failed_when: false
   check_mode: false
 
+- name: configure | Let systemd start etcd again after an error
+  fraiseql.resilience.files:
+    files:
+      - {dest: /etc/systemd/system/etcd.service.d, directory: true, mode: "0755"}
+      - {dest: /etc/systemd/system/etcd.service.d/resilience.conf, template: etcd-service.conf.j2}
+
 - name: configure | Write etcd's settings
   ansible.builtin.template:
     src: etcd.j2

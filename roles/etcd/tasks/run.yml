@@ -7,3 +7,4 @@
     name: etcd.service
     enabled: true
     state: started
+    daemon_reload: true
