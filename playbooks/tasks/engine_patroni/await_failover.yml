@@ -79,7 +79,8 @@
   fraiseql.resilience.require:
     that: taken_over.primary is not none
     message: >-
-      Patroni promoted no member{{ '' if etcd_answers else ', and patronictl cannot read etcd' }}: {{ taken_over.hazards | map(attribute='detail') | join('; ') }}
+      Patroni promoted no member{{ '' if etcd_answers else ', and patronictl cannot read etcd' }}:
+      {{ taken_over.hazards | map(attribute='detail') | join('; ') }}
     next_step: >-
       {{ repair_members if etcd_answers else repair_etcd }}, then run this command again: it continues from here.
       Avoid patronictl failover: it can promote a member that lacks committed rows{{ or_restore if no_candidate else '' }}

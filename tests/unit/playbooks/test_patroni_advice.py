@@ -19,13 +19,14 @@ TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/engine_patroni/aw
 @pytest.mark.parametrize(("codes", "restores"), [((1, 0), True), ((124, 124), False)], ids=["etcd", "no quorum"])
 def test_a_restore_is_advised_only_if_etcd_answers(tmp_path: Path, codes: tuple[int, int], restores: bool) -> None:
     """Without a quorum, Patroni's REST API answers, too, and shows no leader."""
-    (tmp_path / "runuser").write_text('#!/bin/sh\nexit "$CODE"\n')
+    # The name of each member's configuration file is its exit code.
+    (tmp_path / "runuser").write_text('#!/bin/sh\nexit "$5"\n')
     (tmp_path / "runuser").chmod(0o755)
     members = [{"name": f"pg-{number}", "ssh_answers": True, "standing": "refused"} for number in range(len(codes))]
     seen = {"primary": None, "hazards": [], "members": members, "patroni": {"seen": True, "leader": None}}
     play = {
-        "hosts": "observer", "gather_facts": False, "vars": {"taken_over": seen, "codes": list(codes)},
-        "environment": {"CODE": "{{ codes[item[-1] | int] if item is defined else 0 }}"},
+        "hosts": "observer", "gather_facts": False,
+        "vars": {"taken_over": seen, "resilience_patroni_config": f"{{{{ {list(map(str, codes))}[item[-1] | int] }}}}"},
         "tasks": yaml.safe_load(TASKS.read_text(encoding="utf-8"))[-2:],
     }  # fmt: skip
     hosts = dict.fromkeys(["observer", *(member["name"] for member in members)])
