@@ -1,4 +1,4 @@
 ---
 bugfixes:
-  - etcd - systemd starts it again after a full disk. Before, two such faults, even days apart, ended its quorum and stopped the cluster.
+  - etcd - systemd starts it again after a full disk. Before, two such faults ended its quorum. Run the playbook site on existing clusters.
   - failover - with Patroni, it no longer advises a restore if etcd has no quorum.

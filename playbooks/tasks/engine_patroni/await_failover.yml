@@ -63,7 +63,8 @@
     primary_within: "{{ resilience_patroni_patience_seconds | default(120) }}"
   register: taken_over
 
-# Patroni's REST API still lists members from its cache when etcd has no quorum.
+# Patroni's REST API still lists members from its cache when etcd has no quorum. The next task judges the exit codes, and fails in
+# any case.
 - name: engine_patroni | await_failover | Ask etcd for the members if none was promoted
   fraiseql.resilience.shell_info:
     cmd: cd / && timeout 20 runuser --user=postgres -- patronictl --config-file {{ config | quote }} list
