@@ -36,3 +36,14 @@ def test_a_restore_is_advised_only_if_etcd_answers(tmp_path: Path, codes: tuple[
     said = played(tmp_path, "play.yml", PATH=f"{tmp_path}:{os.environ['PATH']}").stdout
     assert "Patroni promoted no member" in said, said
     assert ("fraiseql.resilience.restore" in said) is restores, said
+
+
+def test_after_a_promotion_no_member_is_asked(tmp_path: Path) -> None:
+    members = [{"name": "pg-0", "ssh_answers": True, "standing": "primary"}]
+    seen = {"primary": "pg-0", "hazards": [], "members": members, "patroni": {"seen": True, "leader": "pg-0"}}
+    tasks = yaml.safe_load(TASKS.read_text(encoding="utf-8"))[-2:]
+    play = {"hosts": "localhost", "gather_facts": False, "vars": {"taken_over": seen}, "tasks": tasks}
+    (tmp_path / "inventory.yml").write_text("all: {}")
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
+    ended = played(tmp_path, "play.yml")
+    assert ended.returncode == 0 and "skipped=1" in ended.stdout, ended.stdout + ended.stderr
