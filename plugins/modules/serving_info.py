@@ -85,6 +85,11 @@ subscriptions:
   returned: success
   type: list
   elements: str
+pending_settings:
+  description: The limits that the next restart changes, each with its new value.
+  returned: success
+  type: dict
+  sample: {max_connections: "300"}
 unread:
   description: The databases that could not be read.
   returned: success

@@ -30,6 +30,11 @@ class Serving:
         """The repositories that the member cannot read."""
         return list(self.read.get(name, {}).get("silent_repositories", []))
 
+    def pending(self, name: str) -> dict[str, str]:
+        """The limits that the member's next restart changes, with their new values."""
+        found = self.read.get(name, {}).get("pending_settings", {})
+        return {setting: value for setting, value in found.items() if value.isdecimal()}
+
     def notes(self, candidate: str, primary: str | None) -> list[str]:
         """What the candidate will not have as primary, and what is unknown about that."""
         found = []

@@ -133,7 +133,10 @@ def switchover(
     absent = {one["name"]: reason for one in others if (reason := replay_behind(one))} | apart
     senders = [one["name"] for one in old.get("senders", ())]
     absent |= {name: "it does not receive WAL" for name in cluster.get("receivers", ()) if name not in senders}
-    _demand_confirmed(cluster, _named(others, plan.candidate), absent)
+    new = _named(others, plan.candidate)
+    _demand_confirmed(cluster, new, absent)
+    restarted = {**old, "settings": {**old.get("settings", {}), **serving.pending(old["name"])}}
+    _demand_settings(new, [restarted, *(one for one in others if one["name"] not in apart)])
     notes = [f"the switchover does not wait for {name}: {reason}" for name, reason in sorted(absent.items())]
     return replace(
         plan,
@@ -154,6 +157,24 @@ def _demand_confirmed(cluster: t.Mapping[str, t.Any], new: Seen, absent: t.Colle
             given=f"synchronous_standby_names = {names}; missing: {', '.join(sorted(absent)) or 'none'}",
             next_step="bring them back with the playbook rejoin, then run this command again",
             next_playbook="rejoin",
+        )
+
+
+def _demand_settings(new: Seen, standbys: t.Sequence[Seen]) -> None:
+    """A standby stops replaying if one of these settings is higher on its primary."""
+    below = [
+        f"{name} is {value} on {new['name']} and would be {own} on {one['name']}"
+        for one in standbys
+        for name, value in sorted(new.get("settings", {}).items())
+        if int(own := one["settings"].get(name, value)) < int(value)
+    ]
+    if below:
+        raise RefusedError(
+            f"replay would stop on the standbys of {new['name']} whose settings are below its own",
+            given="; ".join(below),
+            next_step="give all members the inventory's settings with the playbook configure",
+            next_playbook="configure",
+            next_variables={"postgresql_restart_allowed": True},
         )
 
 

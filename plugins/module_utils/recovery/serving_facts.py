@@ -45,6 +45,9 @@ SELECT json_build_object(
   'prepared', (SELECT coalesce(json_agg(format('%L in database %I', gid, database) ORDER BY prepared), '[]')
       FROM pg_prepared_xacts WHERE prepared < pg_postmaster_start_time()),
   'unwaited', ({UNWAITED}),
+  'pending_settings', (SELECT coalesce(json_object_agg(name, coalesce((SELECT f.setting FROM pg_file_settings f
+      WHERE lower(f.name) = s.name ORDER BY seqno DESC LIMIT 1), boot_val)), '{{}}')
+      FROM pg_settings s WHERE pending_restart AND starts_with(name, 'max_')),
   'subscriptions', (SELECT coalesce(json_agg(format('%I in database %I', subname, datname) ORDER BY subname), '[]')
       FROM pg_subscription JOIN pg_database d ON d.oid = subdbid),
   'databases', (SELECT json_agg(json_build_object('name', datname, 'locales', ARRAY[datcollate, datctype],
@@ -97,7 +100,7 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
         "lacks": sorted(lacks),
         "unlogged": unlogged,
         "unread": unread,
-        **{key: whole[key] for key in ("invalid", "prepared", "unwaited", "subscriptions")},
+        **{key: whole[key] for key in ("invalid", "prepared", "unwaited", "subscriptions", "pending_settings")},
     }
 
 

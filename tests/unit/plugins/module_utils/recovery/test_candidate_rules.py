@@ -528,6 +528,35 @@ def test_only_a_standby_of_the_same_region_stands_in_for_an_unfit_one(standby: S
         candidate_rules.switchover(three, "pg-a2", serving=found)
 
 
+@pytest.mark.parametrize(
+    ("running", "pending", "stopped"),
+    [
+        ((16, 17, 16), None, "pg-a1 pg-b1"),
+        ((16, 17, 16), "17", "pg-b1"),
+        ((16, 17, 17), None, "pg-a1"),
+        ((16, 16, 16), "8", "pg-a1"),
+        ((16, 17, 17), "17", ""),
+        ((16, 16, 17), None, ""),
+    ],
+)
+def test_a_switchover_leaves_no_standby_below_the_new_primarys_settings(
+    running: tuple[int, ...], pending: str | None, stopped: str
+) -> None:
+    members = [
+        {**one, "settings": {"max_worker_processes": str(value)}}
+        for one, value in zip((A1, A2, B1), running, strict=True)
+    ]
+    found = serving(a1={"pending_settings": {"max_worker_processes": pending} if pending else {}})
+    if not stopped:
+        assert candidate_rules.switchover(cluster(*members), serving=found).candidate == "pg-a2"
+        return
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.switchover(cluster(*members), serving=found)
+    result = error.value.as_result()
+    assert [name for name in ("pg-a1", "pg-b1") if name in result["given"]] == stopped.split()
+    assert result["next_playbook"] == "configure"
+
+
 def test_a_short_conflict_and_a_library_that_no_member_has_prevent_nothing() -> None:
     found = serving(a1={"lacks": [HSTORE]}, a2={"lacks": [HSTORE]})
     plan = candidate_rules.switchover(cluster(A1, {**A2, **BLOCKED, "replay_age_seconds": 1}, B1), serving=found)

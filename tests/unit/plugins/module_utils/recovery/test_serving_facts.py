@@ -38,6 +38,8 @@ def test_a_member_names_what_wal_does_not_carry() -> None:
         roles = "CREATE ROLE resilience_reader LOGIN; CREATE DATABASE shop; CREATE DATABASE closed;"
         cluster.ask("postgres", "postgres", f"{roles} REVOKE CONNECT ON DATABASE closed FROM PUBLIC")
         cluster.ask("postgres", "shop", SHOP)
+        cluster.ask("postgres", "postgres", "ALTER SYSTEM SET max_worker_processes = 9")
+        cluster.ask("postgres", "postgres", "SELECT pg_reload_conf()")
         member = {
             "name": "one", "bin_dir": str(cluster.bin), "socket_dir": str(cluster.folder), "port": cluster.port,
             "os_user": become_user(), "data_dir": str(cluster.folder / "data"), "stanza": STANZA,
@@ -58,6 +60,7 @@ def test_a_member_names_what_wal_does_not_carry() -> None:
             "prepared": [],
             "unwaited": ["role clerk in database shop"],
             "subscriptions": ["prices in database shop"],
+            "pending_settings": {"max_worker_processes": "9"},
         }
         assert serving_facts.silent_repositories(member, cluster.conf, run=run) == []
         (cluster.folder / "repo2").chmod(0)
