@@ -68,7 +68,8 @@ class Run:
     ``passed``: its exit code was 0. ``refused``: it said that nothing was changed. ``kept_until``: it was told to
     accept a loss, which a plan said to begin after this time. ``target``: the time to which it restores the cluster.
     ``changed``: roles and files that changed meanwhile, if only this run can be the cause. ``alone``: no fault and no
-    other run came during it. ``calm``: no fault, except of the object store, and no failed run came before it either.
+    other run came during it. ``calm``: no fault came before it, except of the object store, and no run that
+    failed after a change.
     """
 
     playbook: str

@@ -78,8 +78,13 @@ class OnCall:
 
     @property
     def calm(self) -> bool:
-        """Whether there was no fault so far, and each run has passed."""
-        return self._disturbances == self._begun and all(run.passed for run in self.runs)
+        """Whether there was no fault so far, and each run has passed or refused."""
+        return self._disturbances == self._begun and all(run.passed or run.refused for run in self.runs)
+
+    @property
+    def had_to_pass(self) -> bool:
+        """Whether nothing excuses the last run. A refused rotation leaves its secrets in the inventory."""
+        return self.runs[-1].calm and all(run.passed for run in self.runs[:-1])
 
     def disturb(self) -> None:
         """Tell the operator that a fault has begun."""

@@ -255,7 +255,7 @@ class Round:
         return result
 
     def _restore(self, command: str) -> Result:
-        if not (result := self._on_call.run(command)).passed and self._on_call.runs[-1].calm:
+        if not (result := self._on_call.run(command)).passed and self._on_call.had_to_pass:
             self._found.append(Finding("advice", f"restore fails on a healthy cluster: {result.error}"))
         return result
 
@@ -268,7 +268,7 @@ class Round:
         self._soak.changes.finish(operation)
         verify = self._on_call.command("verify")
         if operation == "rotate_repository_key" and not self._on_call.run(verify).passed:
-            if self._on_call.runs[-1].calm:
+            if self._on_call.had_to_pass:
                 self._found.append(Finding("advice", f"verify fails after {operation} has passed"))
             self._postponed.append(verify)
 
@@ -279,7 +279,7 @@ class Round:
             missing = self._on_call.runs[-1].alone and ask(f"SELECT to_regclass('{table.restored}')") == ""
             if missing or ask(ROWS.format(table.restored)) not in (None, self._soak.rows[table]):
                 self._found.append(Finding("wrong verdict", f"{table.restored} does not have the rows of its time"))
-        elif not result.passed and self._on_call.runs[-1].calm:
+        elif not result.passed and self._on_call.had_to_pass:
             # The end of the round restores the table again, as after a user's mistake.
             self._unrestored.add(table)
         return result
