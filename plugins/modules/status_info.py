@@ -77,7 +77,9 @@ writes:
   returned: if an observer could read it
   type: dict
 cluster:
-  description: The result of M(fraiseql.resilience.cluster_info).
+  description:
+    - The result of M(fraiseql.resilience.cluster_info).
+    - Its additional field C(etcd_problems) says, by host, why etcd is not healthy there.
   returned: if an observer could read it
   type: dict
 window:

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import json
+from pathlib import Path
 
 import pytest
-from lab_hosts import Lab
+from lab_hosts import Lab, eventually
 
 TLS = "/etc/fraiseql-resilience/tls"
 ASK = f"curl --silent --show-error --max-time 5 --write-out '\\n%%{{http_code}}' --cacert {TLS}/ca.crt"
@@ -54,6 +55,27 @@ def test_etcd_requires_a_certificate_and_a_login(lab: Lab) -> None:
         write = f'{OWN} --data \'{{"key": "eA==", "value": "eA=="}}\''
         content, status = asked(lab, write, f"https://{host}:2379/v3/kv/put")
         assert status == "400" and "user name is empty" in content
+
+
+def test_etcd_starts_again_after_any_exit(lab: Lab) -> None:
+    """Debian's unit starts it again only after a signal that it cannot handle. On a full disk, it exits."""
+    host, ask = lab.group("etcd")[0], "systemctl show --value --property=MainPID etcd.service"
+    before = lab.said(host, ask)
+    lab.said(host, "kill -TERM %s", before)
+    assert eventually(lambda: lab.said(host, ask) not in ("0", before), seconds=100)
+    assert eventually(lambda: asked(lab, OWN, f"https://{host}:2379/health")[1] == "200", seconds=100)
+
+
+def test_the_status_fails_while_one_etcd_host_is_down(lab: Lab, tmp_path: Path) -> None:
+    host = lab.group("etcd")[0]
+    lab.said(host, "systemctl stop etcd.service")
+    try:
+        without = lab.play("status", tmp_path)
+    finally:
+        lab.said(host, "systemctl start etcd.service")
+    assert without.rc != 0
+    assert [name for name in lab.group("etcd") if f"etcd on {name} is not healthy" in without.said] == [host]
+    assert eventually(lambda: "etcd on" not in lab.play("status", tmp_path).said, seconds=100)
 
 
 def test_only_patroni_starts_postgresql(lab: Lab) -> None:

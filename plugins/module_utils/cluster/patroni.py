@@ -9,6 +9,7 @@ import json
 import time
 import typing as t
 from concurrent.futures import ThreadPoolExecutor
+from http import HTTPStatus
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_yaml
@@ -79,6 +80,26 @@ def _said(
             return None
         found.append(content)
     return found[0], found[1], found[2]
+
+
+def etcd_problems(facts: t.Mapping[str, t.Any], *, timeout: float) -> dict[str, str]:
+    """By host, why its etcd does not count for the quorum. Asks all hosts at the same time.
+
+    :param facts: the description of the cluster that role observer wrote.
+    """
+    folder = Path(facts["ca"]).parent
+    tls = {"ca": facts["ca"], "cert": str(folder / "host.crt"), "key": str(folder / "host.key")}
+
+    def problem(host: t.Mapping[str, t.Any]) -> str:
+        try:
+            status, content = ask((host["address"], host["port"]), "/health", tls, timeout=timeout)
+        except OSError as error:
+            return str(error)
+        return "" if status == HTTPStatus.OK else str(content)
+
+    hosts = facts.get("etcd", [])
+    with ThreadPoolExecutor(max_workers=len(hosts) or 1) as pool:
+        return {host["name"]: why for host, why in zip(hosts, pool.map(problem, hosts), strict=True) if why}
 
 
 class Api:

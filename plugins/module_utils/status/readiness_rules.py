@@ -115,7 +115,7 @@ def judge(
     # Client writes come first. The other checks decide ``recoverable``.
     members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
     needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
-    needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving))]
+    needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving)), *etcd_checks(cluster)]
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -220,6 +220,13 @@ def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]
     if both := [name for name, found in hosts.items() if found.get("has_two_keys")]:
         said = f"a key rotation has not ended: two keys are in use on {listed(both)}. If it still runs, wait for it"
         yield Check("the key rotation has ended", Verdict.FAILED, said, "two_keys")
+
+
+def etcd_checks(cluster: Facts | None) -> t.Iterator[Check]:
+    """Report each etcd host that is missing. The others may still have a quorum, so nothing else shows it."""
+    for name, problem in (cluster or {}).get("etcd_problems", {}).items():
+        said = f"etcd on {name} is not healthy ({problem}). Without a majority of etcd, Patroni cannot fail over"
+        yield Check(f"etcd on {name} is healthy", Verdict.FAILED, said, "etcd")
 
 
 def cluster_checks(cluster: Facts | None) -> list[Check]:
@@ -331,6 +338,8 @@ def advice(wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None
         return completion
     if (cluster or {}).get("engine") == "manual" and codes <= OTHER_TIMELINE:
         return "runbooks.split_brain.respond", {}
+    if "etcd" in codes and codes <= {"etcd", "cannot_serve", "restore_test"}:
+        return "site", {}
     if codes == {"cannot_serve"}:
         return "status", {}
     return "verify" if codes == {"restore_test"} else "detect", {}

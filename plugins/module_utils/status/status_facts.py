@@ -22,6 +22,8 @@ Result = dict[str, t.Any]
 PARTS: t.Final = ("writes", "cluster", "window", "forecast", "problems")
 #: A repository that has not answered by then does not delay the status.
 ANSWER_SECONDS: t.Final = 20.0
+#: Longer than an election of etcd.
+ETCD_SECONDS: t.Final = 5.0
 
 
 def argument_spec() -> Result:
@@ -40,12 +42,14 @@ def argument_spec() -> Result:
 
 # A host compiles each import at each start. So each function imports only what its hosts need.
 def of_observer(params: Result) -> Iterator[tuple[str, Result]]:
-    from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts, state_facts
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts, patroni, state_facts
     from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_facts
 
     yield "writes", client_write_facts.look_as_asked(params, run)
     facts = members_facts.read_descriptor(params["descriptor"])
-    yield "cluster", state_facts.as_result(facts, *state_facts.read(facts, state_facts.TIMEOUT, run))
+    cluster = state_facts.as_result(facts, *state_facts.read(facts, state_facts.TIMEOUT, run))
+    # No hazard of the cluster: a recovery must go on while etcd lacks one host.
+    yield "cluster", cluster | {"etcd_problems": patroni.etcd_problems(facts, timeout=ETCD_SECONDS)}
 
 
 def of_repository(params: Result) -> Iterator[tuple[str, Result]]:

@@ -16,6 +16,16 @@ __observer_members: >-
         'ssh_port': (hostvars[host].observer_ssh_port | default(observer_ssh_port) | int) or hostvars[host].ansible_port | default(22) | int}) -%}
   {%- endfor -%}
   {{ members }}
+# The hosts of the collection's own etcd, with address and port.
+__observer_etcd: >-
+  {%- set found = [] -%}
+  {%- for host in __resilience_placed.hosts.etcd | sort if resilience_ha_engine == 'patroni' -%}
+  {%- set _ = found.append({
+        'name': host,
+        'address': hostvars[host].resilience_address | default(host),
+        'port': hostvars[host].etcd_client_port | default(2379) | int}) -%}
+  {%- endfor -%}
+  {{ found }}
 # Describes the cluster for programs and modules on this host (/etc/fraiseql-resilience/observer.json). Receivers have the name that the
 # primary knows. One expression, because ansible-core before 2.19 turns numbers in separate templates into text.
 __observer_descriptor: >-
@@ -28,6 +38,7 @@ __observer_descriptor: >-
                   'sslmode': observer_gateway_sslmode},
       'patroni': {'port': patroni_rest_port | default(8009) | int} | combine({'plain': not resilience_patroni_tls | bool} if resilience_patroni_config else {})
                  if resilience_ha_engine == 'patroni' else none,
+      'etcd': __observer_etcd,
       'monitor_user': resilience_monitor_user ~ __resilience_turn,
       'probe_user': resilience_probe_user ~ __resilience_turn,
       'pgpass': __observer_pgpass_path,

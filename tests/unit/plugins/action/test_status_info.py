@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -78,7 +79,7 @@ def test_the_piped_program_needs_only_the_standard_library() -> None:
     assert found.keys() == status_facts.act(params).keys()
     # An error of one function does not stop the other.
     assert "/missing.json" in found["problems"][0]
-    assert "window" in found
+    assert "window" in found if shutil.which("pgbackrest") else "pgbackrest" in found["problems"][1]
 
 
 def test_a_hanging_repository_does_not_cost_the_answer_of_the_observer(monkeypatch: pytest.MonkeyPatch) -> None:

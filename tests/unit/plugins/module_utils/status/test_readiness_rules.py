@@ -376,3 +376,9 @@ def test_the_advice_does_not_depend_on_the_words_of_a_check(given: dict[str, t.A
 def test_checks_without_a_repository_leave_out_no_disaster() -> None:
     window = {**WINDOW, "checks": [{"name": "a", "verdict": "passed", "reason": ""}]}
     assert readiness_rules.disasters_of(CLUSTER, window) == list(readiness_rules.DISASTERS)
+
+
+def test_a_missing_etcd_host_fails_the_status() -> None:
+    status = judged(cluster={**CLUSTER, "etcd_problems": {"repo-a": "Connection refused"}})
+    assert (status["verdict"], status["next_playbook"]) == ("failed", "site")
+    assert list(wrong(status)) == ["etcd on repo-a is healthy"]
