@@ -4,3 +4,4 @@ bugfixes:
   - failover - with Patroni, it no longer advises a restore if etcd has no quorum.
   - status - it fails if etcd is not healthy on one of its hosts. Observers must reach etcd's client port. Run the playbook site first.
   - switchover - it refuses if replay would stop on a standby, because a setting such as max_connections is higher on the new primary.
+  - restore, rejoin, site - they no longer fail if Patroni or pg_receivewal creates a replication slot at the same moment.

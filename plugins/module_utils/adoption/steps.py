@@ -128,7 +128,7 @@ class Adoption:
         names = ", ".join(map(literal, ["", *kept.standby_slots]))
         idle = f"FROM pg_replication_slots WHERE slot_name IN ({names}) AND NOT active AND restart_lsn IS NOT NULL"
         renewed = "pg_drop_replication_slot(slot_name), pg_create_physical_replication_slot(slot_name)"
-        return bool(self._server(kept).value(f"SELECT {'slot_name' if self.check_mode else renewed} {idle}"))
+        return bool(self._server(kept).change_slots(f"SELECT {'slot_name' if self.check_mode else renewed} {idle}"))
 
     def complete(self) -> bool:
         unfinished = self.host.at(originals.UNFINISHED)

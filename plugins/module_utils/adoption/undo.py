@@ -141,7 +141,7 @@ class Undo:
             ours = self._slots(of_members=True) - set(kept.slots)
             names = ", ".join(map(literal, ["", *sorted(ours)]))
             drop = f"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name IN ({names})"
-            self._server(kept).value(drop)
+            self._server(kept).change_slots(drop)
         for path in (*DESCRIPTORS, f"{OWN}/patroni.authorization"):
             owned_files.remove(self.host.at(path))
         ownership_facts.claim(self.host, cluster, self.host.claimed().difference(kept.places))

@@ -9,15 +9,19 @@ a read-only role connects there.
 
 from __future__ import annotations
 
+import contextlib
 import re
 import typing as t
 from dataclasses import dataclass, replace
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import READER, literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed
 
 #: Timeout in seconds for one answer, in case the server hangs.
 ANSWER_SECONDS = 5.0
+#: Each try can lose the race for another slot.
+SLOT_TRIES = 8
 #: Settings of the login have priority over those that a database's owner made. The first ones decide which code runs
 #: and whether it can run. The others decide how values are written and read as text.
 SETTINGS: t.Final = {
@@ -112,6 +116,16 @@ class LocalServer:
         """
         argv = [*self.psql("postgres"), "-v", "ON_ERROR_STOP=1", "-c", statement]
         return self.run(argv, timeout=timeout, user=self.os_user).stdout.strip()
+
+    def change_slots(self, statement: str) -> str:
+        """Like :meth:`value`, for a statement that first looks which replication slots to create or to drop.
+
+        Patroni and pg_receivewal change the same slots, and no lock keeps them out. The next try sees their result.
+        """
+        for _try in range(SLOT_TRIES - 1):
+            with contextlib.suppress(CommandFailed):
+                return self.value(statement)
+        return self.value(statement)
 
     def script(self, database: str, text: str, *, timeout: float, env: t.Mapping[str, str] | None = None) -> Completed:
         """Run a script of SQL and psql commands. It goes on after a failed statement, whose error is in ``stderr``."""

@@ -67,7 +67,7 @@ def start_as_standby(member: t.Mapping[str, t.Any], timeout: float, *, check_mod
     elif handed_over:
         prepare(member)
         server.value("SELECT pg_reload_conf()")
-    slots = int(server.value(DROP_SLOTS)) + int(server.value(create_slots(member)))
+    slots = int(server.change_slots(DROP_SLOTS)) + int(server.change_slots(create_slots(member)))
     return role is None or handed_over or slots > 0
 
 

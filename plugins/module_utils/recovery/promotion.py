@@ -65,7 +65,7 @@ def promote(
         with _undelayed(server):
             if require_lsn is not None:
                 _await_replay(server, require_lsn, timeout)
-        server.value(create_slots(member))
+        server.change_slots(create_slots(member))
         _leave_mark()
         _event(events, "promote_asked")
         _ask_to_promote(server, member["name"])
@@ -73,7 +73,7 @@ def promote(
         # Until the first checkpoint, the control file has the old timeline. No backup and no rewind can start before.
         server.value("CHECKPOINT", timeout=CHECKPOINT_SECONDS)
     elif not check_mode:
-        server.value(create_slots(member))
+        server.change_slots(create_slots(member))
     if standby and check_mode:
         return {"changed": True, "events": [], "clock": monotonic_ns()}
     timeline, lsn = server.value(PRIMARY).split()

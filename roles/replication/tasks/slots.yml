@@ -13,4 +13,7 @@
       FROM unnest('{ {{- __replication_slots | join(',') -}} }'::text[]) AS wanted (name)
       WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = wanted.name)
   register: __replication_slots_made
+  # Patroni or pg_receivewal may create the same slot at the same moment.
+  retries: 3
+  delay: 1
   changed_when: __replication_slots_made.stdout_lines | default([]) | reject('==', '0') | list | length > 0

@@ -12,6 +12,7 @@ import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandFailed,
     CommandTimedOut,
     InputError,
     UnknownError,
@@ -79,6 +80,26 @@ def test_a_standby_gets_its_slots_before_the_promotion() -> None:
     slots = next(i for i, one in enumerate(server.asked) if "pg_create_physical" in one)
     asked = next(i for i, one in enumerate(server.asked) if "pg_promote" in one)
     assert slots < asked
+
+
+class Raced(Server):
+    """Another program creates a slot between the statement's look and its own try, so many times."""
+
+    def __init__(self, times: float) -> None:
+        super().__init__()
+        self.times = times
+
+    def answer(self, statement: str) -> str:
+        if "pg_create_physical" in statement and self.times:
+            self.times -= 1
+            raise CommandFailed("the replication slot already exists", argv=["psql"])
+        return super().answer(statement)
+
+
+def test_slots_that_another_program_creates_at_the_same_moment_prevent_nothing() -> None:
+    assert promote(MEMBER, None, 1, check_mode=False, run=Raced(2))["timeline"] == 4
+    with pytest.raises(CommandFailed):
+        promote(MEMBER, None, 1, check_mode=False, run=Raced(float("inf")))
 
 
 def test_a_primary_is_not_promoted_again() -> None:
