@@ -431,3 +431,19 @@ def test_both_rotations_end_if_the_inventory_has_both_new_secrets(fresh_lab: Lab
     renewal.next_key(lab)
     for playbook in ("rotate_repository_key", "status", "rotate_passwords", "status"):
         assert (result := on_call.run(on_call.command(playbook))).passed, result.error
+
+
+def test_a_switchover_does_not_stop_replay_for_the_higher_settings_of_its_candidate(
+    fresh_lab: Lab, tmp_path: Path
+) -> None:
+    """A rebuilt member has the inventory's new value before the others have it."""
+    lab, wanted = fresh_lab, ("-e", '{"postgresql_settings": {"max_worker_processes": 17}}')
+    settings = "/etc/postgresql/17/main/conf.d/resilience.conf"
+    lab.said("pg-a2", f"echo 'max_worker_processes = 17' >> {settings} && systemctl restart {UNIT}")
+    assert eventually(lambda: ["pg-a2"] in lab.sql("pg-a1", STREAMING), seconds=SECONDS)
+    refused = lab.play("switchover", tmp_path, *wanted, seconds=SECONDS)
+    assert (refused.rc != 0, lab.primary) == (True, "pg-a1"), refused.said
+    assert "fraiseql.resilience.configure" in refused.said and "postgresql_restart_allowed" in refused.said
+    changed = lab.play("configure", tmp_path, *wanted, "-e", "postgresql_restart_allowed=true", seconds=3 * SECONDS)
+    assert (changed.rc, lab.primary) == (0, "pg-a2"), changed.said
+    assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
