@@ -80,6 +80,7 @@ cluster:
   description:
     - The result of M(fraiseql.resilience.cluster_info).
     - Its additional field C(etcd_problems) says, by host, why etcd is not healthy there.
+      It is V(null) if the observer does not know etcd's hosts.
   returned: if an observer could read it
   type: dict
 window:

@@ -82,11 +82,14 @@ def _said(
     return found[0], found[1], found[2]
 
 
-def etcd_problems(facts: t.Mapping[str, t.Any], *, timeout: float) -> dict[str, str]:
+def etcd_problems(facts: t.Mapping[str, t.Any], *, timeout: float) -> dict[str, str] | None:
     """By host, why its etcd does not count for the quorum. Asks all hosts at the same time.
 
     :param facts: the description of the cluster that role observer wrote.
+    :return: None if Patroni manages the cluster, but the description says nothing about etcd.
     """
+    if "etcd" not in facts:
+        return None if facts.get("patroni") else {}
     folder = Path(facts["ca"]).parent
     tls = {"ca": facts["ca"], "cert": str(folder / "host.crt"), "key": str(folder / "host.key")}
 
@@ -97,7 +100,7 @@ def etcd_problems(facts: t.Mapping[str, t.Any], *, timeout: float) -> dict[str, 
             return str(error)
         return "" if status == HTTPStatus.OK else str(content)
 
-    hosts = facts.get("etcd", [])
+    hosts = facts["etcd"]
     with ThreadPoolExecutor(max_workers=len(hosts) or 1) as pool:
         return {host["name"]: why for host, why in zip(hosts, pool.map(problem, hosts), strict=True) if why}
 

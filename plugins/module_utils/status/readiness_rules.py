@@ -224,7 +224,10 @@ def rotation_checks(window: Facts | None, serving: Serving) -> t.Iterator[Check]
 
 def etcd_checks(cluster: Facts | None) -> t.Iterator[Check]:
     """Report each etcd host that is missing. The others may still have a quorum, so nothing else shows it."""
-    for name, problem in (cluster or {}).get("etcd_problems", {}).items():
+    problems = (cluster or {}).get("etcd_problems", {})
+    if problems is None:
+        yield Check("etcd is healthy", Verdict.UNKNOWN, "the observer does not know which hosts run etcd", "etcd")
+    for name, problem in (problems or {}).items():
         said = f"etcd on {name} is not healthy ({problem}). Without a majority of etcd, Patroni cannot fail over"
         yield Check(f"etcd on {name} is healthy", Verdict.FAILED, said, "etcd")
 

@@ -11,6 +11,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check
 from ansible_collections.fraiseql.resilience.plugins.module_utils.status import readiness_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.status.readiness_rules import Drill
@@ -382,3 +383,9 @@ def test_a_missing_etcd_host_fails_the_status() -> None:
     status = judged(cluster={**CLUSTER, "etcd_problems": {"repo-a": "Connection refused"}})
     assert (status["verdict"], status["next_playbook"]) == ("failed", "site")
     assert list(wrong(status)) == ["etcd on repo-a is healthy"]
+
+
+def test_an_observer_that_knows_no_etcd_does_not_pass() -> None:
+    problems = patroni.etcd_problems({"patroni": {"port": 8009}, "ca": "/ca.crt"}, timeout=1)
+    status = judged(cluster={**CLUSTER, "etcd_problems": problems})
+    assert (status["verdict"], status["next_playbook"]) == ("unknown", "site")
