@@ -415,6 +415,19 @@ def test_the_advice_does_not_wait_for_a_start_that_hangs(fresh_lab: Lab, tmp_pat
     follow_the_advice(lab, tmp_path)
 
 
+def test_a_start_whose_postmaster_is_killed_fails_and_can_be_repeated(fresh_lab: Lab) -> None:
+    """A child of the postmaster survives it. Each later start would wait for this one."""
+    lab, own = fresh_lab, f"{DATA}/postgresql.auto.conf"
+    lab.said("pg-b1", f"""systemctl stop {UNIT} && echo "restore_command = 'sleep 4711'" >>{own}""")
+    lab.said("pg-b1", f"systemctl start --no-block {UNIT}")
+    assert eventually(lambda: lab.said("pg-b1", "pgrep -xf 'sleep 4711' || true"), seconds=SECONDS)
+    Machines(lab).crash("pg-b1")
+    lab.said("pg-b1", f"sed -i '/sleep 4711/d' {own}")
+    assert eventually(lambda: lab.said("pg-b1", f"systemctl is-failed {UNIT} || true") == "failed", seconds=60)
+    lab.said("pg-b1", f"systemctl start {UNIT}")
+    assert eventually(lambda: ["pg-b1"] in lab.sql(lab.primary, STREAMING), seconds=SECONDS)
+
+
 def test_a_member_is_built_while_the_inventory_has_unused_secrets(fresh_lab: Lab, tmp_path: Path) -> None:
     lab, on_call = fresh_lab, OnCall(Machines(fresh_lab), tmp_path, print)
     renewal.next_passwords(lab)

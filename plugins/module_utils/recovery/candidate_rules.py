@@ -21,8 +21,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 
 #: A member as the module cluster_info returns it.
 Seen = t.Mapping[str, t.Any]
-#: Starts the member of a host. Its start guard keeps a replaced primary down. Debian's unit has no timeout, and can
-#: wait for ever for a postmaster that was killed during its start. After this timeout, the start goes on unwatched.
+#: Starts the member of a host. Its start guard keeps a replaced primary down. Debian's unit has no timeout. After this
+#: one, the start goes on unwatched.
 START = (
     'timeout 60 systemctl start $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)'
     " || test $? = 124"

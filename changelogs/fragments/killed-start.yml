@@ -1,0 +1,3 @@
+---
+bugfixes:
+  - postgresql - a start fails if the postmaster dies during it. Before, systemd could wait without end, and so did each later start.
