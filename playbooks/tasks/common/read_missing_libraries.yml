@@ -7,7 +7,7 @@
   delegate_to: "{{ item }}"
   loop: >-
     {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('ssh_answers') | map(attribute='name') | unique
-       | select('in', resilience_layout.members) }}
+       | select('in', groups['resilience_members_' ~ resilience_cluster]) }}
   loop_control:
     # A repository that hangs would cost its timeout on each member.
     break_when: >-
