@@ -416,15 +416,15 @@ def test_the_advice_does_not_wait_for_a_start_that_hangs(fresh_lab: Lab, tmp_pat
 
 
 def test_a_start_whose_postmaster_is_killed_fails_and_can_be_repeated(fresh_lab: Lab) -> None:
-    """A child of the postmaster survives it. Each later start would wait for this one."""
+    """The restore_command holds the start until the crash. Without a failure, later starts would wait for this one."""
     lab, own = fresh_lab, f"{DATA}/postgresql.auto.conf"
     lab.said("pg-b1", f"""systemctl stop {UNIT} && echo "restore_command = 'sleep 4711'" >>{own}""")
     lab.said("pg-b1", f"systemctl start --no-block {UNIT}")
-    assert eventually(lambda: lab.said("pg-b1", "pgrep -xf 'sleep 4711' || true"), seconds=SECONDS)
+    assert eventually(lambda: lab.on("pg-b1").run("pgrep -xf 'sleep 4711'").rc == 0, seconds=SECONDS)
     Machines(lab).crash("pg-b1")
     lab.said("pg-b1", f"sed -i '/sleep 4711/d' {own}")
-    assert eventually(lambda: lab.said("pg-b1", f"systemctl is-failed {UNIT} || true") == "failed", seconds=60)
-    lab.said("pg-b1", f"systemctl start {UNIT}")
+    assert eventually(lambda: lab.said("pg-b1", f"systemctl show -P ActiveState {UNIT}") == "failed", seconds=60)
+    lab.said("pg-b1", f"timeout {SECONDS} systemctl start {UNIT}")
     assert eventually(lambda: ["pg-b1"] in lab.sql(lab.primary, STREAMING), seconds=SECONDS)
 
 
