@@ -26,6 +26,7 @@ import real_cluster as real
 import yaml
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.health.status_rules import HANGS
 from ansible_collections.fraiseql.resilience.plugins.modules import postgresql_accounts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 
@@ -45,6 +46,8 @@ KNOWN_WITHIN, ANSWER_WITHIN = 2.0, 0.1
 #: Extra seconds for an answer on a busy machine. An answer that waits for PostgreSQL waits for the deadline of its
 #: query, 0.8 s.
 SINGLE_ANSWER_WITHIN = 0.5
+#: Timeout in seconds for the next result of a check: ten times its deadline.
+RESULT_WITHIN = 20.0
 #: Seconds between two checks whether the machine stands still.
 BEAT = 0.01
 
@@ -150,8 +153,14 @@ class Agent:
         return sorted(self.ask(path)[2] for _time in range(times))[times // 2]
 
     def component(self, name: str) -> dict[str, t.Any]:
-        found: dict[str, t.Any] = self.ask("/healthz")[1]["components"][name]
-        return found
+        """Return a current result of a check. If a busy machine has let the last one expire, wait for the next one."""
+        end = time.monotonic() + RESULT_WITHIN
+        while True:
+            found: dict[str, t.Any] = self.ask("/healthz")[1]["components"][name]
+            if (found["own"], found["measures"]) != ("unknown", [HANGS]):
+                return found
+            assert time.monotonic() < end, found
+            time.sleep(0.02)
 
 
 def setpriv() -> list[str]:
