@@ -61,6 +61,24 @@
         stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
         state: checked
       delegate_to: "{{ cluster.primary }}"
+
+    # pgBackRest sends later segments ahead, even while PostgreSQL cannot get past an earlier one.
+    - name: Wait until PostgreSQL's archiver succeeds
+      fraiseql.resilience.cluster_info:
+        # PostgreSQL tries again after a minute.
+        healthy_within: 90
+        counted: [archiver_failing, no_primary, two_primaries, primary_replaced]
+      register: afterwards
+      when: not ansible_check_mode
+
+    - name: Check that PostgreSQL's archiver succeeds
+      fraiseql.resilience.require:
+        that: afterwards.verdict == 'passed'
+        message: "Archiving is not repaired: {{ afterwards.hazards | map(attribute='detail') | join('; ') }}"
+        next_step: read the error of archive_command in PostgreSQL's log on {{ cluster.primary }}, correct its cause, then run this command again
+        next_variables: {}
+        changed: true
+      when: not ansible_check_mode
   vars:
     # These settings take effect without a restart.
     diverted: >-

@@ -253,10 +253,29 @@ def fetch_for_standby(request: Request) -> tuple[int, str]:
     """As :func:`fetch`, but a missing segment is no gap: a standby can still get it by streaming."""
     if request.name == "00000001.history":
         return END, "timeline 1 has no history"
+    if SEGMENT.match(request.name):
+        withhold_superseded(request)
     answer = Search(request, request.name, request.path).run()
     if answer != GOT and take_received(request):
         return GOT, "received"
     return answer, f"no repository answers, so it is unknown whether the archive has {request.name}"
+
+
+def withhold_superseded(request: Request) -> None:
+    """Keep this segment's files of earlier timelines out of the archive. The requested file has all that counts.
+
+    A standby that stopped in the middle of a segment leaves it without an archive status. After a promotion, PostgreSQL
+    would archive that half. If the archive has the whole segment, pgBackRest refuses it, and archiving never goes on.
+    """
+    folder = os.path.dirname(request.path)
+    for timeline in range(1, int(request.name[:8], 16)):
+        name = f"{timeline:08X}{request.name[8:]}"
+        status = os.path.join(folder, "archive_status", name)
+        if os.path.exists(os.path.join(folder, name)) and not os.path.exists(f"{status}.ready"):
+            try:
+                os.close(os.open(f"{status}.done", os.O_CREAT | os.O_WRONLY, 0o600))
+            except OSError as error:
+                say(f"{name} cannot be marked as archived: {error}")
 
 
 def take_received(request: Request) -> bool:

@@ -171,3 +171,25 @@ def test_a_standby_that_failed_on_an_abandoned_timeline_follows_once_the_primary
     # A start without a primary leaves this.
     as_owner("truncate", "--size=1M", members.c.folder / "data/pg_wal/000000020000000000000001")
     members.follow(members.c, timeline=1)
+
+
+def test_a_later_primary_does_not_archive_the_half_segment_that_it_had_as_standby(members: Members) -> None:
+    """pgBackRest would refuse this second version of a segment for ever, and no later WAL would be released."""
+    members.a.write("all have this", segments=1)
+    until(lambda: members.c.sql("SELECT count(*) FROM written") == "2")
+    archived = members.archive / members.a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())")
+    members.c.stop()
+    members.b.control("promote")
+    members.a.write("only the archive keeps this", segments=1)
+    members.a.stop()
+    whole = archived.read_bytes()
+    members.b.write("the new timeline", segments=1)
+    until((members.archive / f"00000002{archived.name[8:]}").exists)
+    members.follow(members.c, timeline=2)
+    members.b.stop("immediate")
+    half = members.c.folder / "data/pg_wal" / archived.name
+    assert half.read_bytes() != whole
+    members.c.control("promote")
+    members.c.sql("ALTER SYSTEM SET wal_keep_size = 0")
+    until(lambda: bool(members.c.sql("SELECT pg_reload_conf(), pg_switch_wal(); CHECKPOINT")) and not half.exists())
+    assert archived.read_bytes() == whole
