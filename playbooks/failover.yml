@@ -63,6 +63,12 @@
       ansible.builtin.include_tasks: tasks/engine_patroni/await_failover.yml
       when: cluster.engine == 'patroni'
 
+    - name: Let gateways use the member that Patroni has promoted
+      ansible.builtin.include_tasks: tasks/engine_patroni/unfence_leader.yml
+      vars:
+        cluster: "{{ taken_over }}"
+      when: taken_over.primary is defined
+
     - name: Check whether an earlier failover already promoted a member
       ansible.builtin.include_tasks: tasks/failover/find_earlier_failover.yml
 

@@ -45,12 +45,18 @@
     - name: Check that the rejoin gives up no newer history
       ansible.builtin.include_tasks: tasks/rejoin/check_history.yml
 
+    - name: Let gateways use a primary that is still marked as fenced
+      ansible.builtin.include_tasks: tasks/common/unfence_primary.yml
+      vars:
+        unasked: "{{ history_unasked | intersect(cluster.members | map(attribute='name')) }}"
+
     # A host whose setup is incomplete may stream, but everything that is set up after the restore is missing. The old primary of a
-    # killed switchover streams, too, but its slots retain WAL.
+    # killed switchover streams, too, but its slots retain WAL. A standby that lost power during its fencing streams, but gets no client.
     - name: Find standbys that an earlier run did not finish
       fraiseql.resilience.shell_info:
         cmd: >-
-          if [ -e /var/lib/fraiseql-resilience/incomplete ] || grep -qs '"state": "stopped"' /var/lib/fraiseql-resilience/demotion.json;
+          if [ -e /var/lib/fraiseql-resilience/incomplete ] || [ -e /var/lib/fraiseql-resilience/fenced ] ||
+          grep -qs '"state": "stopped"' /var/lib/fraiseql-resilience/demotion.json;
           then echo incomplete; fi
       delegate_to: "{{ item.name }}"
       loop: "{{ cluster.members | default([]) | rejectattr('name', '==', cluster.primary | default(none)) | selectattr('ssh_answers') }}"

@@ -95,6 +95,10 @@ unread:
   returned: success
   type: list
   elements: str
+fenced:
+  description: Whether the member has a fence mark although it runs. Gateways send it no client.
+  returned: success
+  type: bool
 has_two_keys:
   description: Whether this member archives to the repositories of two encryption keys, as during a key rotation.
   returned: success
@@ -117,7 +121,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, serving_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, fencing, serving_facts
 
 
 def main() -> None:
@@ -133,6 +137,7 @@ def main() -> None:
     try:
         member, config = armed.member(module.params["descriptor"]), Path(module.params["config"])
         facts = serving_facts.read(member, run=run) | serving_facts.archiving(config)
+        facts["fenced"] = fencing.MARK.exists()
         if module.params["repositories"]:
             facts["silent_repositories"] = serving_facts.silent_repositories(member, config, run=run)
     except ResilienceError as error:

@@ -460,3 +460,41 @@ def test_a_switchover_does_not_stop_replay_for_the_higher_settings_of_its_candid
     changed = lab.play("configure", tmp_path, *wanted, "-e", "postgresql_restart_allowed=true", seconds=3 * SECONDS)
     assert (changed.rc, lab.primary) == (0, "pg-a2"), changed.said
     assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
+
+
+@pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
+def test_a_fence_mark_of_a_running_member_is_found(
+    fixture: str, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
+    """A host that loses power between the mark and the mask of its unit boots like that."""
+    lab = request.getfixturevalue(fixture)
+    on_call = OnCall(Machines(lab), tmp_path, print)
+    for member in lab.members:
+        lab.said(member, f"runuser -u postgres -- touch {FENCED}")
+    for playbook in ("status", "switchover"):
+        assert "resilience.rejoin" in on_call.run(on_call.command(playbook)).advised
+    follow_the_advice(lab, tmp_path)
+    assert [member for member in lab.members if lab.on(member).file(FENCED).exists] == []
+
+
+@pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
+def test_clients_reach_a_standby_that_was_promoted_with_a_fence_mark(
+    fixture: str, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
+    lab = request.getfixturevalue(fixture)
+    machines, old = Machines(lab), lab.primary
+    for member in set(lab.members) - {old}:
+        lab.said(member, f"runuser -u postgres -- touch {FENCED}")
+    assert lab.play("status", tmp_path, confirm=None).rc != 0
+    machines.power_off(old)
+    moved = lab.play("failover", tmp_path, seconds=2 * SECONDS)
+    assert moved.rc == 0, moved.said
+    assert lab.on(machines.primary()).run("curl --fail localhost:8008/primary").rc == 0
+
+
+def test_a_primary_stays_fenced_while_its_possible_successor_is_away(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, primary = fresh_lab, fresh_lab.primary
+    lab.said(primary, f"runuser -u postgres -- touch {FENCED}")
+    with lab.frozen("pg-b1"):
+        refused = lab.play("rejoin", tmp_path, seconds=SECONDS)
+    assert "pg-b1 may have replaced it" in refused.said and lab.on(primary).file(FENCED).exists, refused.said

@@ -34,6 +34,7 @@ SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)
 CONTENT = """
 for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | uniq -c
 """
+AS_GATEWAY = "curl --silent --fail --max-time 10 localhost:8008/replica"
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: How the operations begin that every healthy cluster allows.
 ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
@@ -97,7 +98,7 @@ class Soak:
         return answer
 
     def reading(self) -> Reading:
-        """:raises Unhealthy: clients do not commit, or a member does not follow the primary."""
+        """:raises Unhealthy: clients do not commit, or a standby does not follow the primary or gets no client."""
         # A restore's target has microseconds.
         now = round(time.time(), 3)
         primary, members = self.primary(), self.machines.lab.members
@@ -109,6 +110,9 @@ class Soak:
         follow = f"SELECT application_name FROM pg_stat_replication WHERE replay_lsn >= '{lsn}'"
         if not eventually(lambda: {primary, *self.ask(primary, follow).split()} >= {*members}, seconds=HEALTHY_SECONDS):
             raise Unhealthy(f"only {self.ask(primary, follow).split()} follow {primary}")
+        for standby in set(members) - {primary}:
+            if not eventually(functools.partial(self.machines.said, standby, AS_GATEWAY), seconds=HEALTHY_SECONDS):
+                raise Unhealthy(f"the health agent of {standby} keeps gateways away")
         content = {member: frozenset((self.machines.said(member, CONTENT) or "").splitlines()) for member in members}
         if not all(content.values()):
             raise Unhealthy(f"pg_dump fails on {[member for member in members if not content[member]]}")

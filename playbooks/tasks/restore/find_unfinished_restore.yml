@@ -10,7 +10,7 @@
         cmd: |
           cd /var/lib/fraiseql-resilience || exit 0
           if test -e fenced; then
-            runuser -u postgres -- cat fenced
+            runuser -u postgres -- cat fenced && printf '\nfenced'
           elif test -e restore.json && systemctl is-enabled {{ patroni | quote }} | grep -q masked &&
             systemctl is-enabled {{ server }} | grep -qv masked; then
             echo restored

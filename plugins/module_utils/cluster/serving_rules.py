@@ -20,6 +20,8 @@ class Serving:
         self.read = {one["item"]: one for one in asked if "lacks" in one}
         #: By name, why a member could not be read.
         self.failed = {one["item"]: str(one.get("msg", "no answer")) for one in asked if "lacks" not in one}
+        #: Members that run with a fence mark. A host that loses power while it is being fenced boots like that.
+        self.fenced = [name for name, found in self.read.items() if found.get("fenced")]
 
     def lacks(self, name: str, primary: str | None) -> str:
         """What the member lacks, in words. What the primary lacks, too, is no reason against the member."""

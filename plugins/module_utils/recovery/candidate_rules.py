@@ -130,6 +130,7 @@ def switchover(
         reason, step = unfit[best["name"]]
         raise RefusedError(f"{best['name']} cannot take over: {reason}", next_step=step, next_variables={})
     plan = _choose([old], others, rejected | {name: why[0] for name, why in unfit.items()}, wanted)
+    _demand_unfenced(plan, serving)
     absent = {one["name"]: reason for one in others if (reason := replay_behind(one))} | apart
     senders = [one["name"] for one in old.get("senders", ())]
     absent |= {name: "it does not receive WAL" for name in cluster.get("receivers", ()) if name not in senders}
@@ -176,6 +177,14 @@ def _demand_settings(new: Seen, standbys: t.Sequence[Seen]) -> None:
             next_playbook="configure",
             next_variables={"postgresql_restart_allowed": True},
         )
+
+
+def _demand_unfenced(plan: Plan, serving: Serving) -> None:
+    for name in (plan.old_primary, plan.candidate):
+        if name in serving.fenced:
+            raise RefusedError(
+                f"{name} runs, but is still marked as fenced, so gateways send it no client", next_playbook="rejoin"
+            )
 
 
 def _demand_archive(primary: Seen, serving: Serving) -> None:

@@ -187,7 +187,9 @@ def unmask(unit: str, run: Runner) -> None:
 def _mark() -> bool:
     """Write the mark. A full or broken disk must not prevent the fencing. Returns whether the mark exists."""
     try:
-        owned_files.write(MARK, f"{utc_now()}\n", durable=False)
+        # An existing mark may name an unfinished restore.
+        if not os.path.isfile(MARK):
+            owned_files.write(MARK, f"{utc_now()}\n", durable=False)
     except RefusedError:
         return MARK.exists()
     return True

@@ -20,6 +20,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import checked_lsn, lsn_number
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fencing
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.blockers import END_BLOCKERS
 
 #: Seconds between two checks of the replay position.
@@ -66,6 +67,9 @@ def promote(
             if require_lsn is not None:
                 _await_replay(server, require_lsn, timeout)
         server.change_slots(create_slots(member))
+        # An interrupted rejoin may have left this mark, and gateways would not use the new primary.
+        if fencing.MARK.exists():
+            fencing.undo_host(member, check_mode=False, run=run)
         _leave_mark()
         _event(events, "promote_asked")
         _ask_to_promote(server, member["name"])

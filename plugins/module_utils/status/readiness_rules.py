@@ -116,6 +116,7 @@ def judge(
     members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
     needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
     needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving)), *etcd_checks(cluster)]
+    needed += fence_checks(Serving(serving))
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -204,6 +205,13 @@ def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]
         elif found["unread"]:
             said = f"resilience_reader cannot read these databases on {name}: {listed(found['unread'])}"
             yield check(name, Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
+
+
+def fence_checks(serving: Serving) -> t.Iterator[Check]:
+    """Report each member that runs, but is fenced. It streams and confirms commits, so nothing else shows it."""
+    for name in serving.fenced:
+        said = f"{name} runs, but is still marked as fenced, so gateways send it no client"
+        yield Check(f"{name} is not fenced", Verdict.FAILED, said, "fenced")
 
 
 def left_out_checks(serving: Serving) -> t.Iterator[Check]:
@@ -335,7 +343,8 @@ def advice(wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None
     can_refill = MEMBERS not in codes and (
         _repository_is_back(wrong, window) or ("wal_gap" in codes and _gap_is_recent(cluster, window))
     )
-    if (can_refill or "cluster_commits_unconfirmed" in names) and "clients_can_write" not in names:
+    can_unfence = "fenced" in codes and (cluster or {}).get("primary") and "cluster_primary_replaced" not in names
+    if can_unfence or ((can_refill or "cluster_commits_unconfirmed" in names) and "clients_can_write" not in names):
         return "rejoin", {}
     if cluster and window and (completion := _completion(wrong, cluster, window)):
         return completion

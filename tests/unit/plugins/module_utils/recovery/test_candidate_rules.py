@@ -598,6 +598,14 @@ def test_a_failover_prefers_a_member_that_can_serve_but_takes_the_last_one() -> 
     assert candidate_rules.failover(cluster(LOST, A2), serving=found).notes == [f"pg-a2 lacks {HSTORE}"]
 
 
+@pytest.mark.parametrize("name", ["a1", "a2"])
+def test_a_switchover_moves_no_client_to_or_from_a_fenced_member(name: str) -> None:
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.switchover(cluster(A1, A2, B1), serving=serving(**{name: {"fenced": True}}))
+    assert error.value.next_playbook == "rejoin"
+    assert candidate_rules.switchover(cluster(A1, A2, B1), serving=serving(b1={"fenced": True})).candidate == "pg-a2"
+
+
 def test_a_failover_does_not_prefer_a_member_because_its_host_gave_no_answer() -> None:
     found = Serving([{"item": "pg-a2", "lacks": [HSTORE]}, {"item": "pg-b1", "msg": "no route"}])
     assert candidate_rules.failover(cluster(LOST, A2, B1), serving=found).candidate == "pg-a2"

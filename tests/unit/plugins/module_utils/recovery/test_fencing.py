@@ -241,6 +241,12 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     return host
 
 
+def test_a_second_fence_keeps_the_target_of_an_unfinished_restore(host: Host) -> None:
+    fencing.MARK.write_text("resilience_restore_type=time")
+    host.fence()
+    assert fencing.MARK.read_text() == "resilience_restore_type=time"
+
+
 def test_a_member_is_marked_masked_and_stopped_in_this_order(host: Host) -> None:
     changed, proof = host.fence()
     assert changed

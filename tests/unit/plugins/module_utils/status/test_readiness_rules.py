@@ -304,6 +304,15 @@ def test_a_repository_that_a_member_leaves_out_needs_a_rejoin_once_it_is_back() 
     assert judged(serving=serving, cluster={**CLUSTER, "verdict": "unknown"})["next_playbook"] == "detect"
 
 
+@pytest.mark.parametrize("member", ["pg-a1", "pg-a2"])
+def test_a_member_that_runs_with_a_fence_mark_needs_a_rejoin(member: str) -> None:
+    serving = [{"item": member, "lacks": [], "unread": [], "fenced": True}]
+    status = judged(serving=serving)
+    assert (status["recoverable"], status["next_playbook"]) == ("failed", "rejoin")
+    assert judged(serving=serving, writes=None)["next_playbook"] == "rejoin"
+    assert judged(serving=serving, cluster={**CLUSTER, "primary": None})["next_playbook"] == "detect"
+
+
 ARCHIVER, STOPPED = (
     {**CLUSTER, "verdict": "failed", "hazards": [{"code": code, "verdict": "failed", "detail": ""}]}
     for code in ("archiver_failing", "standby_not_streaming")
