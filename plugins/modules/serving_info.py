@@ -24,6 +24,14 @@ options:
     description: Whether to check, too, that each repository answers this member.
     type: bool
     default: false
+  agent_address:
+    description: The address on which this host's health agent listens.
+    type: str
+    default: 127.0.0.1
+  agent_port:
+    description: The port of this host's health agent.
+    type: int
+    default: 8008
   config:
     description: The configuration file of pgBackRest.
     type: path
@@ -95,6 +103,10 @@ unread:
   returned: success
   type: list
   elements: str
+agent_problem:
+  description: Why the health agent does not answer, or an empty text. Gateways find the primary through its agent.
+  returned: success
+  type: str
 fenced:
   description: Whether the member has a fence mark although it runs. Gateways send it no client.
   returned: success
@@ -129,6 +141,8 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "repositories": {"type": "bool", "default": False},
+            "agent_address": {"type": "str", "default": "127.0.0.1"},
+            "agent_port": {"type": "int", "default": 8008},
             "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
         },
@@ -138,6 +152,8 @@ def main() -> None:
         member, config = armed.member(module.params["descriptor"]), Path(module.params["config"])
         facts = serving_facts.read(member, run=run) | serving_facts.archiving(config)
         facts["fenced"] = fencing.MARK.exists()
+        agent = (module.params["agent_address"], module.params["agent_port"])
+        facts["agent_problem"] = serving_facts.agent_problem(agent)
         if module.params["repositories"]:
             facts["silent_repositories"] = serving_facts.silent_repositories(member, config, run=run)
     except ResilienceError as error:

@@ -498,3 +498,12 @@ def test_a_primary_stays_fenced_while_its_possible_successor_is_away(fresh_lab: 
     with lab.frozen("pg-b1"):
         refused = lab.play("rejoin", tmp_path, seconds=SECONDS)
     assert "pg-b1 may have replaced it" in refused.said and lab.on(primary).file(FENCED).exists, refused.said
+
+
+def test_a_standby_without_its_health_agent_does_not_take_over(fresh_lab: Lab, tmp_path: Path) -> None:
+    lab, primary = fresh_lab, fresh_lab.primary
+    lab.said("pg-a2", "systemctl stop resilience-health.socket resilience-health.service")
+    assert lab.play("status", tmp_path, confirm=None).rc != 0
+    refused = lab.play("switchover", tmp_path, seconds=SECONDS, candidate="pg-a2")
+    assert "agent_down" in refused.said and Machines(lab).primary() == primary, refused.said
+    follow_the_advice(lab, tmp_path)

@@ -4,6 +4,8 @@
 - name: common | read_missing_libraries | Read which libraries and locales each member lacks
   fraiseql.resilience.serving_info:
     repositories: "{{ serving_repositories | default(false) }}"
+    agent_address: "{{ hostvars[item].health_listen_address | default(omit, true) }}"
+    agent_port: "{{ hostvars[item].health_port | default(omit) }}"
   delegate_to: "{{ item }}"
   loop: >-
     {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('ssh_answers') | map(attribute='name') | unique

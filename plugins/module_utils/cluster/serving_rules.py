@@ -28,6 +28,11 @@ class Serving:
         own, usual = (self.read.get(one, {}).get("lacks", []) for one in (name, primary))
         return listed([one for one in own if one not in usual])
 
+    def without_agent(self, name: str) -> str:
+        """That the member's health agent does not answer, in words; empty if it does."""
+        problem = self.read.get(name, {}).get("agent_problem", "")
+        return f"gateways cannot find {name}, because its health agent does not answer ({problem})" if problem else ""
+
     def silent(self, name: str) -> list[int]:
         """The repositories that the member cannot read."""
         return list(self.read.get(name, {}).get("silent_repositories", []))
@@ -42,6 +47,8 @@ class Serving:
         found = []
         if lacks := self.lacks(candidate, primary):
             found.append(f"{candidate} lacks {lacks}")
+        if said := self.without_agent(candidate):
+            found.append(said)
         source = self.read.get(primary) or self.read.get(candidate, {})
         if source.get("unlogged"):
             found.append(f"these unlogged tables lose all their rows: {listed(source['unlogged'])}")

@@ -210,6 +210,8 @@ def _unfit(member: Seen, primary: Seen, serving: Serving, accept_lacking: str | 
         return behind, f"let {name} replay its WAL, {again}"
     if name in serving.failed:
         return f"its host could not be checked: {serving.failed[name]}", f"repair {name}, {again}"
+    if said := serving.without_agent(name):
+        return said, f"repair the health agent (runbook agent_down), {again}"
     if silent := serving.silent(name):
         return f"it cannot read {_repositories(silent)}", f"repair the connection from {name}, {again}"
     if (lacks := serving.lacks(name, primary["name"])) and not accept_lacking:

@@ -13,6 +13,7 @@ import typing as t
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import rest
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import ANSWER_SECONDS, LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -23,6 +24,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgb
 
 #: Seconds that a repository has for its answer.
 REPOSITORY_SECONDS = 8.0
+#: The same for the health agent. A request may first have to start it.
+AGENT_SECONDS = 15.0
 #: Databases that are read at the same time.
 PARALLEL = 4
 
@@ -107,6 +110,15 @@ def read(member: Facts, *, run: Runner) -> dict[str, t.Any]:
 def unwaited(member: Facts, *, run: Runner) -> list[str]:
     """See :data:`UNWAITED`. Nothing shows that a session has changed the setting."""
     return list(json.loads(LocalServer.of(member, run).value(UNWAITED)))
+
+
+def agent_problem(place: tuple[str, int]) -> str:
+    """Why the health agent at this address and port does not answer; empty if it does."""
+    try:
+        status, _body = rest.ask(place, "/livez", None, timeout=AGENT_SECONDS)
+    except OSError as error:
+        return str(error) or type(error).__name__
+    return "" if status == 200 else f"HTTP status {status}"
 
 
 def archiving(configuration: Path) -> dict[str, t.Any]:

@@ -116,7 +116,7 @@ def judge(
     members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
     needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
     needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving)), *etcd_checks(cluster)]
-    needed += fence_checks(Serving(serving))
+    needed += gateway_checks(Serving(serving))
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -207,8 +207,11 @@ def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]
             yield check(name, Verdict.UNKNOWN, f"{said}. The playbook site admits this role")
 
 
-def fence_checks(serving: Serving) -> t.Iterator[Check]:
-    """Report each member that runs, but is fenced. It streams and confirms commits, so nothing else shows it."""
+def gateway_checks(serving: Serving) -> t.Iterator[Check]:
+    """Report each member that gateways would not use. It streams and confirms commits, so nothing else shows it."""
+    for name in serving.read:
+        if said := serving.without_agent(name):
+            yield Check(f"the health agent of {name} answers", Verdict.FAILED, said, "agent")
     for name in serving.fenced:
         said = f"{name} runs, but is still marked as fenced, so gateways send it no client"
         yield Check(f"{name} is not fenced", Verdict.FAILED, said, "fenced")

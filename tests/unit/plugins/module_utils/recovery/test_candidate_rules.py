@@ -514,6 +514,7 @@ def serving(**found: Seen) -> Serving:
         ({"written_lsn": "0/15000000", "replayed_lsn": "0/4000000"}, serving(), "285212672 bytes of WAL wait"),
         ({}, serving(a2={"lacks": [HSTORE]}), f"it lacks {HSTORE}. Next: install on pg-a2"),
         ({}, serving(a2={"silent_repositories": [2]}), "it cannot read repository 2"),
+        ({}, serving(a2={"agent_problem": "timed out"}), "(timed out)"),
         ({}, Serving([{"item": "pg-a2", "msg": "no route"}]), "could not be checked: no route"),
     ],
 )

@@ -313,6 +313,11 @@ def test_a_member_that_runs_with_a_fence_mark_needs_a_rejoin(member: str) -> Non
     assert judged(serving=serving, cluster={**CLUSTER, "primary": None})["next_playbook"] == "detect"
 
 
+def test_a_standby_without_its_health_agent_prevents_a_yes() -> None:
+    status = judged(serving=[{"item": "pg-a2", "lacks": [], "unread": [], "agent_problem": "timed out"}])
+    assert (status["recoverable"], status["next_playbook"]) == ("failed", "detect")
+
+
 ARCHIVER, STOPPED = (
     {**CLUSTER, "verdict": "failed", "hazards": [{"code": code, "verdict": "failed", "detail": ""}]}
     for code in ("archiver_failing", "standby_not_streaming")
