@@ -70,7 +70,6 @@ action_groups:
     - s3_repository_info
     - s3_repository_restore
     - serving_info
-    - setup_record
     - shell_info
     - silence
     - status_info
@@ -167,8 +166,6 @@ plugin_routing:
     s3_repository_restore:
       action_plugin: fraiseql.resilience.require
     serving_info:
-      action_plugin: fraiseql.resilience.require
-    setup_record:
       action_plugin: fraiseql.resilience.require
     silence:
       action_plugin: fraiseql.resilience.require

@@ -24,7 +24,9 @@
   hosts: localhost
   gather_facts: false
   vars:
-    observers: "{{ resilience_layout.observers }}"
+    resilience_objectives_default: {availability_percent: 99.95}
+    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    objectives: "{{ observers | map('extract', hostvars) | selectattr('resilience_objectives', 'defined') | map(attribute='resilience_objectives') }}"
     records: >-
       {%- set found = {} -%}
       {%- for host in observers -%}{%- set _ = found.update({host: hostvars[host].record | default({})}) -%}{%- endfor -%}
@@ -41,7 +43,7 @@
         name: "{{ resilience_cluster }}"
         month: "{{ resilience_report_month | default(omit) }}"
         records: "{{ records }}"
-        objectives: "{{ resilience_layout.objectives }}"
+        objectives: "{{ objectives | first | default(resilience_objectives_default) }}"
         evidence: "{{ resilience_evidence_directory | default('evidence') }}"
         directory: "{{ resilience_report_directory | default('reports') }}"
       register: report

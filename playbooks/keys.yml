@@ -10,7 +10,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    stanza: "{{ resilience_layout.stanza }}"
+    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
     catalogue_path: "/var/lib/fraiseql-resilience/backups/{{ stanza }}/catalogue.jsonl"
   tasks:
     - name: Read which encryption keys the repository host has
@@ -52,10 +52,9 @@
           {% endfor %}
           {{ found | to_json }}
 
-    - name: Keep the state of each key for the result
-      ansible.builtin.set_stats:
-        data:
-          resilience_result: "{{ escrow.checks | map(attribute='reason') + ['Verdict: ' ~ escrow.verdict] }}"
+    - name: Show which encryption keys are in key escrow
+      ansible.builtin.debug:
+        msg: "{{ escrow.checks | map(attribute='reason') }}"
 
     - name: Check that key escrow has every encryption key
       fraiseql.resilience.require:

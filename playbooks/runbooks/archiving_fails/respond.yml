@@ -58,7 +58,7 @@
 
     - name: Wait until a WAL segment reaches every repository
       fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_layout.stanza }}"
+        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
         state: checked
       delegate_to: "{{ cluster.primary }}"
 

@@ -25,10 +25,10 @@
     - name: handover | Test the replication login to the primary
       fraiseql.resilience.login_info:
         passfiles: ["{{ __replication_passfile }}"]
-        ca: "{{ resilience_host.tls.ca }}"
+        ca: "{{ __resilience_tls }}/ca.crt"
         servers:
           - name: "{{ __resilience_adoption.primary }}"
-            host: "{{ resilience_layout.hosts[__resilience_adoption.primary].address }}"
+            host: "{{ hostvars[__resilience_adoption.primary].resilience_address | default(__resilience_adoption.primary) }}"
             port: "{{ hostvars[__resilience_adoption.primary].__resilience_found.host.server.port }}"
       register: __replication_login
 

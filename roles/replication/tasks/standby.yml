@@ -8,7 +8,7 @@
 
 - name: standby | Start and enable PostgreSQL on the standby
   ansible.builtin.systemd_service:
-    name: "{{ resilience_host.postgresql.unit }}"
+    name: "{{ __replication_unit }}"
     enabled: true
     state: started
   when: "'data' not in __replication_there.stdout_lines"

@@ -10,7 +10,6 @@ import typing as t
 
 import pytest
 import yaml
-from described import described
 from local_play import played
 
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
@@ -53,13 +52,13 @@ def requests(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
         {
             "hosts": "localhost",
             "gather_facts": False,
-            "vars": {"resilience_cluster": name, "resilience_layout": described(hosts, applications=list(hosts))},
+            "vars": {"resilience_cluster": name},
             "tasks": [{**write, "vars": start["vars"]}],
         }
-        for name, (hosts, _requests) in CLUSTERS.items()
+        for name in CLUSTERS
     ]
-    groups = {name: {"hosts": hosts} for name, (hosts, _requests) in CLUSTERS.items()}
-    (folder / "inventory.yml").write_text(yaml.safe_dump(groups))
+    groups = {f"resilience_applications_{name}": {"hosts": hosts} for name, (hosts, _rest) in CLUSTERS.items() if hosts}
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
     (folder / "plays.yml").write_text(yaml.safe_dump(plays))
     ended = played(folder, "plays.yml")
     assert ended.returncode == 0, ended.stdout + ended.stderr

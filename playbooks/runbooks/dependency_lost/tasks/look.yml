@@ -7,12 +7,14 @@
 
 - name: look | Wait until the external services answer each host of the application
   ansible.builtin.uri:
-    url: "{{ resilience_layout.hosts[item].agent }}/healthz"
+    url: >-
+      http://{{ hostvars[item].resilience_address | default(item) | regex_replace('^(.*:.*)$', '[\1]') }}:{{
+      hostvars[item].health_port | default(8008) }}/healthz
     # -1 means no answer. The next task reports it.
     status_code: [-1, 200, 503]
     timeout: 5
     use_proxy: false
-  loop: "{{ resilience_layout.applications }}"
+  loop: "{{ groups['resilience_applications_' ~ resilience_cluster] }}"
   register: agents
   # Waiting does not help if the agent is lost, or has no such check.
   until: >-

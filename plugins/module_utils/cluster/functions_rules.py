@@ -8,10 +8,13 @@ from __future__ import annotations
 import typing as t
 
 Groups = t.Mapping[str, t.Sequence[str]]
-#: For each function, the variable that names its inventory group. By default, the group has the function's name.
+#: For each function, the variable that names its inventory group, and the default name.
 VARIABLES: t.Final = {
-    function: f"resilience_{function}_group"
-    for function in ("members", "repositories", "gateways", "observers", "applications", "etcd")
+    "members": ("resilience_members_group", "members"),
+    "repositories": ("resilience_repositories_group", "repositories"),
+    "gateways": ("resilience_gateways_group", "gateways"),
+    "observers": ("resilience_observers_group", "observers"),
+    "applications": ("resilience_applications_group", "applications"),
 }
 #: Function of the one observer that an operation runs on.
 OBSERVER: t.Final = "observer"
