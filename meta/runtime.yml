@@ -70,6 +70,7 @@ action_groups:
     - s3_repository_info
     - s3_repository_restore
     - serving_info
+    - setup_record
     - shell_info
     - silence
     - status_info
@@ -166,6 +167,8 @@ plugin_routing:
     s3_repository_restore:
       action_plugin: fraiseql.resilience.require
     serving_info:
+      action_plugin: fraiseql.resilience.require
+    setup_record:
       action_plugin: fraiseql.resilience.require
     silence:
       action_plugin: fraiseql.resilience.require

@@ -11,12 +11,12 @@
   tasks:
     - name: Acknowledge the alert or report the error
       vars:
-        address: "{{ resilience_address | default(inventory_hostname) | regex_replace('^(.*:.*)$', '[\\1]') }}"
-        tls: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}"
+        address: "{{ resilience_host.place }}"
+        tls: "{{ resilience_host.tls.directory }}"
       block:
         - name: Acknowledge the alert
           fraiseql.resilience.acknowledgement:
-            url: "https://{{ address }}:{{ monitoring_alertmanager_port | default(9093) }}"
+            url: "https://{{ address }}:{{ resilience_host.settings.monitoring_alertmanager_port }}"
             cluster: "{{ resilience_cluster }}"
             alert: "{{ resilience_alert | default(omit) }}"
             author: >-
@@ -36,7 +36,7 @@
   gather_facts: false
   vars:
     answers: >-
-      {{ groups['resilience_observers_' ~ resilience_cluster] | map('extract', hostvars) | selectattr('taken', 'defined')
+      {{ resilience_layout.observers | map('extract', hostvars) | selectattr('taken', 'defined')
          | map(attribute='taken') }}
     acknowledged: "{{ answers | selectattr('alert', 'defined') | selectattr('alert') }}"
     reasons: "{{ answers | selectattr('msg', 'defined') | map(attribute='msg') | unique }}"
@@ -56,9 +56,11 @@
           so there is nothing to acknowledge
         next_playbook: status
 
-    - name: Show until when the alert is acknowledged
-      ansible.builtin.debug:
-        msg: >-
-          {{ acknowledged[0].alert }} of {{ resilience_cluster }} is acknowledged until {{ acknowledged[0].ends_at }}.
-          {{ 'Acknowledged before by ' ~ acknowledged[0].before ~ '. ' if acknowledged[0].before else '' }}Next: run the playbook detect to
-          find the runbook. To extend the acknowledgement, run this command again.
+    - name: Keep the end of the acknowledgement for the result
+      ansible.builtin.set_stats:
+        data:
+          resilience_result:
+            - >-
+              {{ acknowledged[0].alert }} of {{ resilience_cluster }} is acknowledged until {{ acknowledged[0].ends_at }}.{{
+              ' Acknowledged before by ' ~ acknowledged[0].before ~ '.' if acknowledged[0].before else '' }}
+            - "Next: run the playbook detect to find the runbook. To extend the acknowledgement, run this command again."

@@ -13,12 +13,12 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    is_member: "{{ inventory_hostname in groups['resilience_members_' ~ resilience_cluster] }}"
+    is_member: "{{ inventory_hostname in resilience_layout.members }}"
   tasks:
     - name: Check that the earlier configuration still fits the host
       fraiseql.resilience.adoption:
         state: undoable
-        members: "{{ groups['resilience_members_' ~ resilience_cluster] }}"
+        members: "{{ resilience_layout.members }}"
         cluster: "{{ resilience_cluster }}"
 
     # All members change at the same time, because commits may wait for the standbys' earlier names.
@@ -61,7 +61,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    hosts_of_cluster: "{{ groups['resilience_members_' ~ resilience_cluster] + groups['resilience_repositories_' ~ resilience_cluster] }}"
+    hosts_of_cluster: "{{ resilience_layout.members + resilience_layout.repository_hosts }}"
     restored: >-
       {{ hosts_of_cluster | map('extract', hostvars) | selectattr('forgotten', 'defined') | selectattr('forgotten', 'changed')
          | map(attribute='inventory_hostname') }}
@@ -79,7 +79,7 @@
             - Whether the earlier backup jobs work again
       when: not ansible_check_mode
       # The observer records which approvals are spent.
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

@@ -24,9 +24,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    resilience_objectives_default: {availability_percent: 99.95}
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
-    objectives: "{{ observers | map('extract', hostvars) | selectattr('resilience_objectives', 'defined') | map(attribute='resilience_objectives') }}"
+    observers: "{{ resilience_layout.observers }}"
     records: >-
       {%- set found = {} -%}
       {%- for host in observers -%}{%- set _ = found.update({host: hostvars[host].record | default({})}) -%}{%- endfor -%}
@@ -43,7 +41,7 @@
         name: "{{ resilience_cluster }}"
         month: "{{ resilience_report_month | default(omit) }}"
         records: "{{ records }}"
-        objectives: "{{ objectives | first | default(resilience_objectives_default) }}"
+        objectives: "{{ resilience_layout.objectives }}"
         evidence: "{{ resilience_evidence_directory | default('evidence') }}"
         directory: "{{ resilience_report_directory | default('reports') }}"
       register: report

@@ -8,14 +8,12 @@
 - name: Create the backup report
   hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
   gather_facts: false
-  vars:
-    resilience_objectives_default: {rto_seconds: 3600, rpo_seconds: 300, retention_days: 30}
   tasks:
     - name: Read the recovery window of the repositories or report the error
       block:
         - name: Read the recovery window of the repositories
           fraiseql.resilience.recovery_window_info:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            stanza: "{{ resilience_layout.stanza }}"
             read_wal: false
           register: window
       rescue:
@@ -31,19 +29,18 @@
     - name: Write the backup report
       fraiseql.resilience.backup_report:
         name: "{{ resilience_cluster }}"
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         month: "{{ resilience_report_month | default(omit) }}"
         repos: "{{ (descriptor.content | b64decode | from_json).repos }}"
-        objectives: "{{ resilience_objectives | default(resilience_objectives_default) }}"
+        objectives: "{{ resilience_layout.objectives }}"
         windows: "{{ window.windows | default(omit) }}"
         directory: "{{ resilience_report_directory | default('reports') }}"
       register: report
 
-    - name: Pass the backup report to the next AWX workflow node
+    - name: Keep the backup report for the result and the next AWX workflow node
       ansible.builtin.set_stats:
         data:
           resilience_backup_report: "{{ {'verdict': report.verdict, 'html': report.html, 'json': report.json} }}"
-
-    - name: Show the backup report
-      ansible.builtin.debug:
-        msg: "{{ [report.verdict, report.html, report.json] + (report.checks | rejectattr('verdict', 'equalto', 'passed') | map(attribute='reason')) }}"
+          resilience_result: "{{ ['Verdict: ' ~ report.verdict] + reasons + ['Page: ' ~ report.html] }}"
+      vars:
+        reasons: "{{ report.checks | rejectattr('verdict', '==', 'passed') | map(attribute='reason') }}"

@@ -20,7 +20,7 @@
     - "resilience_observers_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
     heard: "{{ observers | map('extract', hostvars) | map(attribute='record', default={}) | selectattr('lines', 'defined') }}"
     recorded: "{{ heard | map(attribute='lines') | sum(start=[]) }}"
   tasks:

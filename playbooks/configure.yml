@@ -19,9 +19,9 @@
     # The new files would name roles that do not exist, and the hosts would undo each try.
     - name: Check that the hosts use the inventory's password generation
       fraiseql.resilience.require:
-        that: generation_used.stdout == '' or generation_used.stdout | int >= resilience_password_generation | default(1) | int
+        that: generation_used.stdout == '' or generation_used.stdout | int >= resilience_host.settings.resilience_password_generation
         message: >-
-          The inventory has password generation {{ resilience_password_generation | default(1) }}, but the hosts use generation
+          The inventory has password generation {{ resilience_host.settings.resilience_password_generation }}, but the hosts use generation
           {{ generation_used.stdout }}. The playbook configure does not change passwords
         next_playbook: rotate_passwords
       when: not (ansible_check_mode and resilience_configure_report | default(false) | bool)
@@ -56,7 +56,7 @@
     - name: Record a new resilience_protection for later recoveries
       ansible.builtin.include_tasks: tasks/commits/update_protection.yml
       vars:
-        observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+        observers: "{{ resilience_layout.observers }}"
       when: not ansible_check_mode and cluster.engine == 'manual'
 
 # All hosts keep their new files by now. With its old files, the old primary could not follow the new one.

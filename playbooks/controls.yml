@@ -32,9 +32,9 @@
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
-    receiver: "{{ hostvars[repository].pgbackrest_receiver_name | default(repository ~ '-receiver') }}"
+    stanza: "{{ resilience_layout.stanza }}"
+    repository: "{{ resilience_layout.repository_host }}"
+    receiver: "{{ resilience_layout.receivers | map(attribute='name') | join }}"
     # found: fields of the check that must find the fault. names: a pattern for what its reason must name.
     controls:
       wal_gap: {host: "{{ repository }}", look: window, found: {repo: 1, code: wal_gap}, names: "[0-9A-F]{24}"}

@@ -27,7 +27,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
     told: "{{ observers | map('extract', hostvars) | selectattr('detected', 'defined') | map(attribute='detected') }}"
     # If one observer cannot reach a host, another observer may.
     seen: "{{ told | selectattr('screen', 'defined') | sort(attribute='blind') | first | default({}) }}"

@@ -15,7 +15,7 @@
         resilience_candidate_region: "{{ resilience_home_region | default(hostvars[repository].resilience_region) }}"
         failback_nested: "{{ resilience_evidence.joined }}"
       vars:
-        repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+        repository: "{{ resilience_layout.repository_host }}"
 
 - name: Rejoin the members that have returned
   ansible.builtin.import_playbook: rejoin.yml
@@ -62,7 +62,7 @@
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/common/take_first_backup.yml
       vars:
-        repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+        repository: "{{ resilience_layout.repository_host }}"
 
     - name: Check that no client failed, and sign the evidence of the failback
       ansible.builtin.include_tasks: tasks/common/judge.yml

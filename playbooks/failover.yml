@@ -10,20 +10,19 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"
     unprotected: /var/lib/fraiseql-resilience/unprotected
     in_lost_region: >-
       {{ resilience_lost_region | default('', true) | string | length > 0
-         and hostvars[repository].resilience_region | default('') | string == resilience_lost_region | string }}
+         and resilience_layout.hosts[repository].region == resilience_lost_region | string }}
     repository_away: "{{ in_lost_region or repository_asked.unreachable | default(false) }}"
     repository_lost: "{{ repository_away or 1 not in readable }}"
     store_lost: "{{ 2 not in readable }}"
     readable: "{{ repositories_asked.timelines | map(attribute='repo') | intersect([1, 2]) }}"
-    any_member: "{{ groups['resilience_members_' ~ resilience_cluster] | first }}"
-    with_store: "{{ hostvars[any_member].pgbackrest_s3_endpoint | default('') | length > 0 }}"
+    with_store: "{{ 2 in resilience_layout.repos }}"
     left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
-    protection: "{{ hostvars[any_member].resilience_protection | default('sync') }}"
+    protection: "{{ resilience_layout.hosts[resilience_layout.members[0]].settings.resilience_protection }}"
     in_use: "{{ readable | difference([1] if repository_away else []) }}"
     # Also gaps from before the last backup, which do not decide the verdict.
     warnings: >-
@@ -96,10 +95,10 @@
             cluster: "{{ cluster | combine({'receivers': []} if repository_away else {}) }}"
             held: "{{ held.results | default([]) }}"
             protection: "{{ protection }}"
-            receiver_region: "{{ hostvars[repository].resilience_region | string if cluster.receivers else omit }}"
+            receiver_region: "{{ resilience_layout.hosts[repository].region if cluster.receivers else omit }}"
             wanted: "{{ resilience_candidate | default('', true) or hostvars.localhost.awx_move.candidate | default(omit, true) }}"
             lost: "{{ resilience_lost_primary | default(omit, true) }}"
-            rpo_seconds: "{{ (resilience_objectives | default({})).rpo_seconds | default(300) }}"
+            rpo_seconds: "{{ resilience_layout.objectives.rpo_seconds }}"
             accept_loss: "{{ resilience_accept_loss | default(omit, true) }}"
             lost_region: "{{ resilience_lost_region | default(omit, true) }}"
           register: plan
@@ -175,7 +174,7 @@
 
         - name: Stop archiving WAL to the lost repository host
           fraiseql.resilience.pgbackrest_repository:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            stanza: "{{ resilience_layout.stanza }}"
             repo: 1
             state: lost
           # Ansible evaluates this host even if an earlier run has promoted and this run chose no candidate.
@@ -247,7 +246,7 @@
 
     - name: Read which repositories answer the new primary
       fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         answer_within: 15
         read_wal: false
       delegate_to: "{{ connected.primary | default(repository, true) }}"
@@ -256,7 +255,7 @@
     # Otherwise, archiving would wait for it at each segment. The playbook rejoin adds it again, with the WAL that it missed.
     - name: Stop archiving WAL to a repository that does not answer
       fraiseql.resilience.pgbackrest_repository:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         repo: "{{ 1 if repository_lost else 2 }}"
         state: lost
       delegate_to: "{{ connected.primary | default(repository, true) }}"
@@ -267,7 +266,7 @@
       block:
         - name: Archive the WAL that the old primary could not archive
           fraiseql.resilience.pgbackrest_repository:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            stanza: "{{ resilience_layout.stanza }}"
             repo: "{{ item }}"
             state: present
             refill: true
@@ -302,7 +301,7 @@
     # After the backup, which has waited until WAL of the new timeline was archived.
     - name: Look for gaps in the archive
       fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         promotion: {timeline: "{{ cluster.timeline }}", repos: "{{ in_use }}"}
         answer_within: 60
         read_wal: false

@@ -26,12 +26,21 @@
   # Without it, a frozen host would hold up all clusters for ever.
   timeout: "{{ status_seconds }}"
   vars: &cluster
-    status_hosts: "{{ hostvars.localhost.chosen.fleet.clusters[resilience_cluster] }}"
     status_seconds: "{{ resilience_fleet_task_timeout | default(300) }}"
     status_shown: false
   tasks:
-    - name: Read the cluster's status
-      ansible.builtin.import_tasks: tasks/status/read_status.yml
+    - name: Read the cluster's status, or keep the error of its inventory for the summary
+      block:
+        - name: Describe the cluster from the inventory
+          ansible.builtin.set_fact:
+            resilience_layout: "{{ lookup('fraiseql.resilience.layout') }}"
+
+        - name: Read the cluster's status
+          ansible.builtin.import_tasks: tasks/status/read_status.yml
+      rescue: &kept
+        - name: Keep the error for the summary
+          ansible.builtin.set_fact:
+            ready: {msg: "{{ ansible_failed_result.msg }}"}
 
 - name: Judge the status of each cluster
   # The control node judges. The first observer only lends its variables, so it may be unreachable.
@@ -43,10 +52,8 @@
       block:
         - name: Judge the cluster's status
           ansible.builtin.import_tasks: tasks/status/judge_status.yml
-      rescue:
-        - name: Keep the error for the summary
-          ansible.builtin.set_fact:
-            ready: {msg: "{{ ansible_failed_result.msg }}"}
+          when: resilience_layout is defined
+      rescue: *kept
 
 - name: Show the status of the fleet
   hosts: localhost

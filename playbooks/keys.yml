@@ -10,7 +10,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     catalogue_path: "/var/lib/fraiseql-resilience/backups/{{ stanza }}/catalogue.jsonl"
   tasks:
     - name: Read which encryption keys the repository host has
@@ -52,9 +52,10 @@
           {% endfor %}
           {{ found | to_json }}
 
-    - name: Show which encryption keys are in key escrow
-      ansible.builtin.debug:
-        msg: "{{ escrow.checks | map(attribute='reason') }}"
+    - name: Keep the state of each key for the result
+      ansible.builtin.set_stats:
+        data:
+          resilience_result: "{{ escrow.checks | map(attribute='reason') + ['Verdict: ' ~ escrow.verdict] }}"
 
     - name: Check that key escrow has every encryption key
       fraiseql.resilience.require:

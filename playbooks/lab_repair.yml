@@ -42,8 +42,8 @@
 
         - name: Read the recovery window of the repositories
           fraiseql.resilience.recovery_window_info:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-          delegate_to: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+            stanza: "{{ resilience_layout.stanza }}"
+          delegate_to: "{{ resilience_layout.repository_host }}"
           register: window
       rescue:
         - name: Report why the cluster's state cannot be read

@@ -12,7 +12,7 @@
     - name: Wait until no earlier switchover pauses clients
       ansible.builtin.include_tasks: tasks/switchover/await_resume.yml
       vars:
-        gateway: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort | first | default(inventory_hostname) }}"
+        gateway: "{{ resilience_layout.gateway or inventory_hostname }}"
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -92,7 +92,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   vars:
-    observed: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first] }}"
+    observed: "{{ hostvars[resilience_layout.observer] }}"
   tasks:
     - name: Complete the handover of a killed restore to Patroni
       when: not observed.cluster.patroni.seen and 'restored' in observed.fence_marks.results | default([]) | map(attribute='stdout', default='')
@@ -107,14 +107,14 @@
 
     - name: Start Patroni on the primary
       ansible.builtin.systemd_service:
-        name: "{{ resilience_patroni_unit | default('patroni.service') }}"
+        name: "{{ resilience_host.settings.resilience_patroni_unit }}"
         state: started
 
 - name: Rejoin the missing members
   hosts: "{{ hostvars.localhost.rejoining | default([]) }}"
   gather_facts: false
   vars:
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
   tasks:
     # If Ansible reached none of these hosts, it would end the run here. The last play names the hosts that did not rejoin.
     - name: Read the host's Debian release
@@ -176,7 +176,7 @@
   serial: 1
   any_errors_fatal: true
   vars:
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
   tasks:
     - name: Replace the data of the diverged member
       ansible.builtin.include_tasks: tasks/engine_{{ hostvars[observer].cluster.engine }}/rebuild.yml
@@ -217,7 +217,7 @@
     # A lost primary may have archived its last segments to only one repository, or to none.
     - name: Copy missing WAL from the other repository, or from the primary
       fraiseql.resilience.pgbackrest_repository:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         repo: "{{ item }}"
         state: present
         refill_from: "{{ used | difference([item]) | first | default(omit) }}"

@@ -14,7 +14,7 @@
       block:
         - name: Read the recovery window of the repositories
           fraiseql.resilience.recovery_window_info:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            stanza: "{{ resilience_layout.stanza }}"
           register: window
       rescue:
         - name: Report why the repositories cannot be read
@@ -25,7 +25,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
   tasks:
     - name: Audit the bucket of repository 2
       ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
@@ -35,6 +35,11 @@
     - name: Show the results of the bucket's audit
       ansible.builtin.debug:
         var: audit.checks
+
+    - name: Keep the verdict of the audit for the result
+      ansible.builtin.set_stats:
+        data:
+          resilience_result: ["Verdict: {{ audit.verdict }}, from {{ audit.checks | length }} checks of the bucket"]
 
     - name: Check that the bucket of repository 2 passed the audit
       fraiseql.resilience.require:

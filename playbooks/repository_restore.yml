@@ -10,7 +10,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     damaged:
       name: nothing_is_damaged
       verdict: "{{ 'unknown' if audit.damaged is none else 'passed' if audit.damaged == 0 else 'failed' }}"
@@ -34,20 +34,21 @@
 
     - name: Restore undamaged versions of repository 2's objects
       fraiseql.resilience.s3_repository_restore:
-        endpoint: "{{ resilience_s3_address | default(pgbackrest_s3_endpoint) }}"
-        port: "{{ pgbackrest_s3_port | default(443) }}"
-        region: "{{ pgbackrest_s3_region | default('us-east-1') }}"
-        uri_style: "{{ pgbackrest_s3_uri_style | default('path') }}"
+        endpoint: "{{ resilience_s3_address | default(store.endpoint) }}"
+        port: "{{ store.port }}"
+        region: "{{ store.region }}"
+        uri_style: "{{ store.uri_style }}"
         ca_file: "{{ resilience_s3_ca_file | default(resilience_tls_ca) }}"
-        bucket: "{{ pgbackrest_s3_bucket }}"
-        path: "{{ pgbackrest_repo2_path | default('/pgbackrest') }}"
+        bucket: "{{ store.bucket }}"
+        path: "{{ store.path }}"
         access_key: "{{ resilience_s3_owner_key }}"
         secret_key: "{{ resilience_s3_owner_secret }}"
         before: "{{ resilience_repository_before | default(omit, true) }}"
         hide_newer: "{{ resilience_repository_hide_newer | default(false) | bool }}"
-        retention_days: "{{ (resilience_objectives | default({})).retention_days | default(30) }}"
+        retention_days: "{{ resilience_layout.objectives.retention_days }}"
       delegate_to: localhost
       vars:
+        store: "{{ resilience_layout.repositories | last }}"
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
         ansible_become: false
       register: brought_back
@@ -73,7 +74,7 @@
 
     - name: Read the recovery window of the repositories
       fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
       delegate_to: "{{ resilience_repository_reader | default(repository) }}"
       register: window
       when: not ansible_check_mode

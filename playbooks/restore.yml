@@ -39,7 +39,7 @@
     - name: Store in a variable which hosts the restore needs
       ansible.builtin.set_fact:
         restore_checks: "{{ restore.members }}"
-        restore_repositories: "{{ [] if restore.without_repository else groups['resilience_repositories_' ~ resilience_cluster] }}"
+        restore_repositories: "{{ [] if restore.without_repository else resilience_layout.repository_hosts }}"
       delegate_to: localhost
       delegate_facts: true
 
@@ -61,7 +61,7 @@
     - name: Set up PostgreSQL if the host is new
       ansible.builtin.include_tasks: tasks/restore/prepare_member.yml
       vars:
-        engine: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].cluster.engine }}"
+        engine: "{{ hostvars[resilience_layout.observer].cluster.engine }}"
 
 - name: Plan the restore of the cluster
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -69,7 +69,7 @@
   vars:
     prepared: "{{ restore.members | map('extract', hostvars) }}"
     member_is_new: "{{ hostvars[restore.member].new_host }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
   tasks:
     # If a member was unreachable, Ansible continues with the next plays in spite of any_errors_fatal.
     - name: Check that every member answers
@@ -156,18 +156,15 @@
         restoring:
           observer: ["{{ inventory_hostname }}"]
           members: "{{ restore.members }}"
-          with_other_logins: "{{ [restore.member] if restore.type != 'default' or resilience_password_generation | default(1) | int > 1 else [] }}"
+          with_other_logins: "{{ [restore.member] if restore.type != 'default' or resilience_host.settings.resilience_password_generation > 1 else [] }}"
           under_patroni: "{{ [restore.member] if cluster.engine == 'patroni' else [] }}"
           others: "{{ restore.members | reject('==', restore.member) }}"
           new: "{{ new_members }}"
           gateways: >-
-            {{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | map('extract', hostvars)
-               | rejectattr('inventory_hostname', 'in', lost_hosts) | map(attribute='inventory_hostname') }}
+            {{ resilience_layout.gateways | map('extract', resilience_layout.hosts) | rejectattr('region', 'in', lost_regions) | map(attribute='name') }}
       vars:
         new_members: "{{ prepared | selectattr('new_host') | map(attribute='inventory_hostname') }}"
-        lost_hosts: >-
-          {{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('resilience_region', 'defined')
-             | selectattr('resilience_region', '==', resilience_lost_region | default(none)) | map(attribute='inventory_hostname') }}
+        lost_regions: "{{ [resilience_lost_region | string] if resilience_lost_region is defined else [] }}"
       delegate_to: localhost
       delegate_facts: true
 
@@ -186,7 +183,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
   tasks:
     # As above: an unreachable member was not stopped, and Ansible continues with the next plays.
     - name: Check that PostgreSQL is stopped on every member
@@ -236,7 +233,7 @@
     # Recovery would stop at a repository that cannot say whether it has more WAL, and archiving would wait for it at each segment.
     - name: Stop using repositories that cannot be read
       fraiseql.resilience.pgbackrest_repository:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         repo: "{{ item.1 }}"
         state: lost
       delegate_to: "{{ item.0 }}"
@@ -264,7 +261,7 @@
         name: fraiseql.resilience.postgresql
         tasks_from: "{{ 'logins' if restored_type == 'default' else 'accounts' }}.yml"
       vars:
-        restored_type: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].restore.type }}"
+        restored_type: "{{ hostvars[resilience_layout.observer].restore.type }}"
         __postgresql_primary_now: "{{ inventory_hostname }}"
 
 # The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
@@ -275,7 +272,7 @@
   tasks:
     - name: Wait until every repository has the new timeline
       fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         state: checked
       delegate_to: "{{ restore.member }}"
 
@@ -292,7 +289,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    observed: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first] }}"
+    observed: "{{ hostvars[resilience_layout.observer] }}"
   tasks:
     # Use the same backup. A backup from after the target belongs to the abandoned history.
     - name: Restore the standby's data from the repository
@@ -346,7 +343,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
     store_lost: "{{ 2 in promised.left_out }}"
   tasks:

@@ -30,7 +30,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    members: "{{ groups['resilience_members_' ~ resilience_cluster] | sort }}"
+    members: "{{ resilience_layout.members | sort }}"
     reached: "{{ members | map('extract', hostvars) | selectattr('committed', 'defined') | map(attribute='inventory_hostname') }}"
     removed: "{{ reached | map('extract', hostvars) | map(attribute='committed.removed') | flatten }}"
   tasks:
@@ -49,7 +49,7 @@
             - Whether the restored data are correct
       when: not ansible_check_mode
       # The observer records which approvals are spent.
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

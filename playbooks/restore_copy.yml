@@ -9,7 +9,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    allowed: "{{ groups['resilience_members_' ~ resilience_cluster] | difference(groups['resilience_repositories_' ~ resilience_cluster]) | sort }}"
+    allowed: "{{ resilience_layout.members | difference(resilience_layout.repository_hosts) | sort }}"
     state: "{{ resilience_restore_copy_mode | default('started', true) }}"
     time: "{{ resilience_restore_time | default('', true) | string }}"
   tasks:

@@ -37,7 +37,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     asked_time: "{{ resilience_restore_time | default('', true) | string }}"
     asked_mistake: "{{ resilience_restore_before | lower }}"
     time: "{{ searched.time | default(asked_time) }}"

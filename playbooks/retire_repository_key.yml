@@ -14,7 +14,7 @@
   vars:
     wanted: "{{ resilience_retire_generation | default(0) | int }}"
     earlier: "{{ __pgbackrest_generations | rejectattr('written') | selectattr('generation', '==', wanted | int) }}"
-    repos: "{{ (earlier | map(attribute='repos') | first | default([]))[:2 if __pgbackrest_has_s3 | bool else 1] }}"
+    repos: "{{ (earlier | map(attribute='repos') | first | default([]))[:resilience_layout.repos | length] }}"
   tasks:
     - name: Read which encryption key the repositories use
       ansible.builtin.include_role:
@@ -48,8 +48,8 @@
         state: retirable
         window: "{{ window }}"
         earlier: "{{ repos }}"
-        repos: "{{ __pgbackrest_repos }}"
-        retention_days: "{{ resilience_objectives.retention_days }}"
+        repos: "{{ resilience_layout.repos }}"
+        retention_days: "{{ resilience_layout.objectives.retention_days }}"
       register: judged
 
     - name: Check that no retained backup needs the encryption key
@@ -107,7 +107,7 @@
             - Whether the object store keeps older versions of the deleted objects
       when: not ansible_check_mode
       # The observer records which approvals are spent.
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

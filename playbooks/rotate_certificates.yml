@@ -11,8 +11,8 @@
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
   vars:
-    directory: &directory "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}"
-    address: &address "{{ resilience_address | default(inventory_hostname) }}"
+    directory: &directory "{{ resilience_host.tls.directory }}"
+    address: &address "{{ resilience_host.address }}"
   tasks:
     - name: Check whether this collection installed a certificate
       ansible.builtin.stat:
@@ -108,7 +108,7 @@
         content: "{{ given.bundle }}"
         dest: "{{ directory }}/ca.crt"
         owner: root
-        group: "{{ tls_group | default('resilience-tls') }}"
+        group: "{{ resilience_host.tls.group }}"
         mode: "0644"
 
     # Reload the services even if no file changed: a run that was killed may have written the files without a reload.
@@ -129,7 +129,7 @@
         src: "{{ item.src }}"
         dest: "{{ directory }}/{{ item.name }}"
         owner: root
-        group: "{{ tls_group | default('resilience-tls') }}"
+        group: "{{ resilience_host.tls.group }}"
         mode: "{{ item.mode }}"
       loop:
         - {name: host.crt, src: "{{ resilience_tls_cert | realpath }}", mode: "0644"}
@@ -157,38 +157,37 @@
   vars:
     directory: *directory
     address: *address
+    bucket: "{{ resilience_layout.repositories | last }}"
   tasks:
     - name: Copy the new certificate authority to the host
       ansible.builtin.copy:
         src: "{{ resilience_tls_ca | realpath }}"
         dest: "{{ directory }}/ca.next.crt"
         owner: root
-        group: "{{ tls_group | default('resilience-tls') }}"
+        group: "{{ resilience_host.tls.group }}"
         mode: "0644"
       changed_when: false
 
     # This collection does not manage the object store's certificate, and without it the second region gets no WAL.
     - name: Test the object store's certificate with the new authority
       ansible.builtin.command:
-        argv: [timeout, "10", openssl, s_client, -connect, "{{ pgbackrest_s3_endpoint }}:{{ pgbackrest_s3_port | default(443) }}",
-               -servername, "{{ pgbackrest_s3_endpoint }}", -verify_hostname, "{{ pgbackrest_s3_endpoint }}", -verify_return_error,
+        argv: [timeout, "10", openssl, s_client, -connect, "{{ bucket.endpoint }}:{{ bucket.port }}",
+               -servername, "{{ bucket.endpoint }}", -verify_hostname, "{{ bucket.endpoint }}", -verify_return_error,
                -CAfile, "{{ directory }}/ca.next.crt"]
         stdin: ""
       register: store
       changed_when: false
       failed_when: false
       when:
-        - pgbackrest_s3_endpoint | default('') | length > 0
+        - 2 in resilience_layout.repos
         - pgbackrest_s3_ca_file | default(directory ~ '/ca.crt') == directory ~ '/ca.crt'
-        - >-
-          inventory_hostname in groups['resilience_members_' ~ resilience_cluster]
-          + groups['resilience_repositories_' ~ resilience_cluster] | default([])
+        - "'pgbackrest' in resilience_host.roles"
 
     - name: Check that the new authority signed the object store's certificate
       fraiseql.resilience.require:
         that: store is skipped or store.rc == 0
         message: >-
-          {{ pgbackrest_s3_endpoint | default('') }} {{ 'did not answer within 10 s' if store.rc | default(1) == 124 else 'shows a
+          {{ bucket.endpoint | default('') }} {{ 'did not answer within 10 s' if store.rc | default(1) == 124 else 'shows a
           certificate that the new authority did not sign' }}, so the hosts still trust the old authority, too. Every host already has
           its new certificate
         next_step: >-
@@ -203,7 +202,7 @@
         dest: "{{ directory }}/ca.crt"
         remote_src: true
         owner: root
-        group: "{{ tls_group | default('resilience-tls') }}"
+        group: "{{ resilience_host.tls.group }}"
         mode: "0644"
 
     - name: Remove the temporary copy of the new certificate authority

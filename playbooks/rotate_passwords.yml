@@ -29,7 +29,7 @@
   any_errors_fatal: true
   check_mode: true
   vars:
-    primary: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].cluster.primary }}"
+    primary: "{{ hostvars[resilience_layout.observer].cluster.primary }}"
   tasks:
     - name: Compare the passwords of the inventory with those in PostgreSQL
       ansible.builtin.include_role:
@@ -40,23 +40,16 @@
 
     - name: Find the roles with the earlier passwords
       fraiseql.resilience.postgresql_accounts:
-        roles: "{{ __postgresql_former_roles }}"
+        roles: "{{ __postgresql_turns.former }}"
       register: former
       when: inventory_hostname == primary
 
     - name: Store the names of the login roles in a variable
       ansible.builtin.set_fact:
         password_turn:
-          present: "{{ __postgresql_login_roles | map(attribute='name') }}"
-          earlier: "{{ former.changed_accounts | intersect(__postgresql_former_roles | map(attribute='name')) }}"
-          replaced_by: >-
-            {%- set found = {} -%}
-            {%- for former_role in __postgresql_former_roles -%}
-            {%- for role in __postgresql_login_roles if role.acts_as == former_role.acts_as | default(former_role.name) -%}
-            {%- set _ = found.update({former_role.name: role.name}) -%}
-            {%- endfor -%}
-            {%- endfor -%}
-            {{ found }}
+          present: "{{ __postgresql_turns.present | map(attribute='name') }}"
+          earlier: "{{ former.changed_accounts | intersect(__postgresql_turns.former | map(attribute='name')) }}"
+          replaced_by: "{{ __postgresql_turns.replaced_by }}"
       when: inventory_hostname == primary
 
     - name: Check that the inventory has a new password generation
@@ -94,7 +87,7 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
   tasks:
     - name: Create the login roles that the members will use
       ansible.builtin.include_tasks: tasks/common/create_logins.yml
@@ -126,11 +119,11 @@
   gather_facts: false
   any_errors_fatal: true
   vars: &run
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
     primary: "{{ hostvars[observer].cluster.primary }}"
     turn: "{{ hostvars[primary].password_turn }}"
-    is_gateway: "{{ inventory_hostname in groups['resilience_gateways_' ~ resilience_cluster] | default([]) }}"
-    is_member: "{{ inventory_hostname in groups['resilience_members_' ~ resilience_cluster] }}"
+    is_gateway: "{{ inventory_hostname in resilience_layout.gateways }}"
+    is_member: "{{ inventory_hostname in resilience_layout.members }}"
   tasks:
     - name: Find clients that still use an earlier password
       ansible.builtin.include_tasks: tasks/rotate_passwords/find_old_logins.yml

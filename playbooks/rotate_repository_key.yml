@@ -12,7 +12,7 @@
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
   vars:
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
   tasks:
     - name: Read which encryption key the repositories use
       ansible.builtin.include_role:
@@ -46,7 +46,7 @@
           {{ {'from': before, 'to': after, 'begun': __pgbackrest_served | int == after.generation,
               'earlier': before.numbers[:places], 'new': after.numbers[:places], 'kept': kept[:places], 'places': places} }}
       vars:
-        places: "{{ 2 if __pgbackrest_has_s3 | bool else 1 }}"
+        places: "{{ resilience_layout.repos | length }}"
         # The new repositories have these numbers while both keys are in use, and other numbers afterwards.
         both: >-
           {{ resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
@@ -412,7 +412,7 @@
       fraiseql.resilience.cluster_info:
         healthy_within: 30
         counted: [receiver_away, no_primary]
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
       register: afterwards
 
     - name: Record when the new encryption key was in use
@@ -434,7 +434,7 @@
             - Whether a backup can be restored; the playbook verify does that
       register: sealed
       # The observer records which approvals are spent.
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/common/copy_evidence.yml

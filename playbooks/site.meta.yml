@@ -30,6 +30,14 @@ argument_specs:
       resilience_adopt:
         description: Name of a running cluster that others built, and that this playbook may adopt.
         type: str
+      resilience_site_mode:
+        description: >-
+          `quick` runs only the roles whose variables, files, packages, units, PostgreSQL roles or backups differ from the last setup.
+          `full` runs all roles, with their checks.
+        type: str
+        choices: [quick, full]
+        default: quick
+        context: {bound: false}
       resilience_site_trial:
         description: Whether the hosts of a running cluster undo a bad configuration by themselves.
         type: bool

@@ -10,11 +10,6 @@
        | select('in', groups) }}
   gather_facts: false
   ignore_unreachable: true
-  vars: &cluster
-    status_hosts:
-      observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
-      repositories: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) }}"
-      gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) }}"
   tasks:
     - name: Read the cluster's status
       ansible.builtin.import_tasks: tasks/status/read_status.yml
@@ -22,13 +17,12 @@
 - name: Show the cluster's status
   hosts: localhost
   gather_facts: false
-  vars: *cluster
   tasks:
     - name: Check whether each standby could serve as primary
       ansible.builtin.import_tasks: tasks/common/read_missing_libraries.yml
       vars:
         serving_members: >-
-          {{ status_hosts.observers | map('extract', hostvars) | map(attribute='status_read.cluster.members', default=[]) | flatten }}
+          {{ resilience_layout.observers | map('extract', hostvars) | map(attribute='status_read.cluster.members', default=[]) | flatten }}
 
     - name: Judge and show the cluster's status
       ansible.builtin.import_tasks: tasks/status/judge_status.yml

@@ -10,7 +10,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | sort }}"
+    gateways: "{{ resilience_layout.gateways }}"
     # The observer's probe uses this gateway.
     gateway: "{{ gateways | first }}"
     token: "{{ hostvars.localhost.resilience_evidence.opened_ns }}"

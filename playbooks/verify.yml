@@ -20,23 +20,17 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     level: "{{ resilience_verify_level | default('standard') }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     verifier: "{{ resilience_verify_host | default(repository) }}"
-    every_repo: "{{ [1, 2] if hostvars[repository].pgbackrest_s3_endpoint | default('') | length > 0 else [1] }}"
     repos: >-
-      {{ [resilience_verify_repo | int] if resilience_verify_repo is defined else (every_repo if level == 'full' else [1]) }}
+      {{ [resilience_verify_repo | int] if resilience_verify_repo is defined else (resilience_layout.repos if level == 'full' else [1]) }}
     standbys: "{{ cluster.members | selectattr('standing', '==', 'standby') | rejectattr('replay_paused') | map(attribute='name') }}"
     confirmers: "{{ cluster.members | map(attribute='synchronous_standby_names', default='') | select | join(' ') }}"
     # Prefer a standby that no commit waits for, then any standby, then the primary.
     source: "{{ (standbys | reject('in', confirmers) + standbys + [cluster.primary]) | first }}"
   tasks:
-    - name: Read the cluster's recovery objectives
-      ansible.builtin.include_role:
-        name: fraiseql.resilience.cluster
-        public: true
-
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
       register: cluster
@@ -87,8 +81,8 @@
         manifest: "{{ manifest.name | default(omit) }}"
         present: "{{ [before.marker.name] if not ansible_check_mode and level != 'quick' else [] }}"
         absent: "{{ [marker_after] if not ansible_check_mode and level != 'quick' else [] }}"
-        marker_database: "{{ resilience_probe_database }}"
-        rto_seconds: "{{ resilience_objectives.rto_seconds }}"
+        marker_database: "{{ resilience_host.settings.resilience_probe_database }}"
+        rto_seconds: "{{ resilience_layout.objectives.rto_seconds }}"
         directory: "{{ resilience_verify_directory | default(omit) }}"
         keep_on_failure: "{{ resilience_verify_keep | default(false) }}"
         timeout: "{{ resilience_verify_timeout | default(86400) }}"

@@ -36,7 +36,7 @@ COLLECTION = "fraiseql.resilience"
 INTERNAL = f"{COLLECTION}.internal\n"
 BEGIN = "<!-- begin variables: written by `make docs` from meta/argument_specs.yml -->"
 END = "<!-- end variables -->"
-BEGIN_SEVERITIES = "<!-- begin severities: written by `make docs` from roles/cluster/vars/main.yml -->"
+BEGIN_SEVERITIES = "<!-- begin severities: written by `make docs` from plugins/plugin_utils/severities.py -->"
 END_SEVERITIES = "<!-- end severities -->"
 GENERATED = "<!-- Written by `make docs`; edit the source instead. -->"
 #: The plugin types of this collection, as ansible-doc names them, and their folders.

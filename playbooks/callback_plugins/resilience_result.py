@@ -29,13 +29,12 @@ from ansible import constants, context
 from ansible.plugins.callback import CallbackBase
 from ansible.utils.vars import load_extra_vars
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import mistake_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules, mistake_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, closing, inputs, untrusted
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 

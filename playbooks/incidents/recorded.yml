@@ -28,7 +28,7 @@
   vars: &asked
     state: "{{ resilience_incident_mode | default('shown') }}"
     keepers: >-
-      {{ (groups['resilience_observers_' ~ resilience_cluster] + groups['resilience_repositories_' ~ resilience_cluster] | default([])) | unique }}
+      {{ (resilience_layout.observers + resilience_layout.repository_hosts) | unique }}
     journals: "{{ keepers | map('extract', hostvars) | selectattr('copy.journals', 'defined') | map(attribute='copy.journals') }}"
   tasks:
     - name: Find the incident to close
@@ -58,9 +58,9 @@
   gather_facts: false
   vars:
     <<: *asked
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
     seen: "{{ observers | map('extract', hostvars) }}"
-    monitored: "{{ seen | selectattr('resilience_monitoring', 'defined') | selectattr('resilience_monitoring') | length > 0 }}"
+    monitored: "{{ resilience_layout.monitoring }}"
     records: >-
       {%- set found = {} -%}
       {%- for host in observers if hostvars[host].record.lines | default([]) -%}
@@ -188,7 +188,7 @@
       when:
         - incident.call | default('') | length > 0
         - copy.journals is defined
-        - resilience_monitoring | default(false) | bool
+        - resilience_layout.monitoring
         - not ansible_check_mode
       block:
         - name: Raise the alert IncidentNeedsHelp
@@ -203,7 +203,7 @@
   gather_facts: false
   vars:
     <<: *asked
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
   tasks:
     - name: Pass the incident to the next AWX workflow node
       ansible.builtin.set_stats:

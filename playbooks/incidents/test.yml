@@ -9,7 +9,7 @@
   tasks:
     - name: Check that the cluster has monitoring
       fraiseql.resilience.require:
-        that: resilience_monitoring | default(false) | bool
+        that: resilience_layout.monitoring
         message: "Alerts of {{ resilience_cluster }} have no receivers, because resilience_monitoring is false"
         kind: input
         next_step: set resilience_monitoring and monitoring_receivers, and run the playbook site

@@ -15,9 +15,9 @@
 
     - name: Check that the inventory names the cluster's engine
       fraiseql.resilience.require:
-        that: cluster.engine == resilience_ha_engine | default('manual')
+        that: cluster.engine == resilience_layout.engine
         message: >-
-          resilience_ha_engine is {{ resilience_ha_engine | default('manual') }}, but the engine of {{ resilience_cluster }} is
+          resilience_ha_engine is {{ resilience_layout.engine }}, but the engine of {{ resilience_cluster }} is
           {{ cluster.engine }}. Only the playbook site changes the engine
         next_step: to keep the engine, set resilience_ha_engine to {{ cluster.engine }} in the inventory
         next_variables: {resilience_ha_engine: "{{ cluster.engine }}"}
@@ -46,7 +46,9 @@
   vars:
     __resilience_restarts_here: false
     __resilience_planning: true
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    trial: &trial >-
+      {{ hostvars | fraiseql.resilience.trial_state(groups['resilience_configured_' ~ resilience_cluster], ansible_play_hosts, trial_playbook) }}
+    observer: "{{ resilience_layout.observer }}"
   tasks:
     - name: Find the roles that configure the host
       ansible.builtin.include_tasks: ../tasks/configure/choose_roles.yml
@@ -83,20 +85,17 @@
   any_errors_fatal: true
   vars: &run
     __resilience_restarts_here: false
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
     token: "{{ hostvars[observer].resilience_probe.clock.monotonic_ns | string }}"
     # A host repeats the tasks of the plan, and then tests its services. pgBackRest alone may need 90 s for that.
     deadline: "{{ resilience_configure_deadline_seconds | default(90 + 3 * configure_plan_seconds, true) }}"
-    refusals: >-
-      {{ groups['resilience_configured_' ~ resilience_cluster] | map('extract', hostvars) | selectattr('configure_refused', 'defined')
-         | map(attribute='configure_refused') }}
-    lost: "{{ groups['resilience_configured_' ~ resilience_cluster] | difference(ansible_play_hosts) }}"
+    trial: *trial
     restarts: "{{ inventory_hostname in (postgresql_restart_plan | default({})).now | default([]) }}"
   tasks:
     - name: Configure the host unless the change failed on another host
       ansible.builtin.include_tasks: ../tasks/configure/change_host.yml
       when: >-
-        not ansible_check_mode and (ansible_facts.resilience_differs | default(false) or restarts) and (refusals + lost) | length == 0
+        not ansible_check_mode and (ansible_facts.resilience_differs | default(false) or restarts) and trial.refused | length == 0
 
 - name: Keep or undo the configuration change on all hosts
   hosts: *changed
@@ -105,8 +104,6 @@
   tasks:
     - name: Keep or undo the configuration change on the host
       ansible.builtin.include_tasks: ../tasks/configure/keep_or_undo.yml
-      vars:
-        refused: "{{ refusals + lost | map('regex_replace', '$', ' does not answer') }}"
       when: not ansible_check_mode
 
 - name: Judge the configuration change and sign the evidence

@@ -2,7 +2,7 @@
 # The playbook site imports this before its first change. If the inventory has a new configuration for a running cluster, the hosts get it
 # as from the playbook configure. The later plays of site then find these files in place.
 - name: Find running clusters with a new configuration
-  hosts: "{{ resilience_cluster | default('all') }}"
+  hosts: "{{ hostvars.localhost.site_plan.any | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
   check_mode: true
@@ -11,7 +11,7 @@
   vars:
     __resilience_restarts_here: false
     __resilience_planning: true
-    observer: "{{ groups[resilience_observers_group] | default([]) | select('in', groups[resilience_cluster]) | first | default('') }}"
+    observer: "{{ resilience_layout.observer }}"
     asks: "{{ ansible_play_hosts_all | select('in', groups[resilience_cluster]) | first }}"
     ruled_out: >-
       {{ 'resilience_site_trial is false' if resilience_site_trial | default('') not in ['', none] and not resilience_site_trial | bool
@@ -44,6 +44,8 @@
       block:
         - name: Find the roles that configure the host
           ansible.builtin.include_tasks: ../tasks/configure/choose_roles.yml
+          vars:
+            among: "{{ site_roles }}"
 
         - name: Check the new files of the host's services
           ansible.builtin.include_tasks: ../tasks/configure/write_configuration.yml
@@ -53,7 +55,7 @@
             site_revised: "{{ ansible_facts.resilience_revised | difference(configure_left | default([])) }}"
 
 - name: Begin the configuration change of a running cluster
-  hosts: "{{ resilience_cluster | default('all') }}"
+  hosts: "{{ hostvars.localhost.site_plan.any | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
   vars:

@@ -6,8 +6,8 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    seen: "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first] }}"
-    members: "{{ groups['resilience_members_' ~ resilience_cluster] | sort }}"
+    seen: "{{ hostvars[resilience_layout.observer] }}"
+    members: "{{ resilience_layout.members | sort }}"
     primary: "{{ seen.cluster.primary }}"
     # If the fault is not on a member, use the member that clients are connected to.
     harmed: "{{ seen.injected | default([]) | map(attribute='host') | select('in', members) | last | default(primary) }}"
@@ -21,9 +21,9 @@
     # If the cluster is restored elsewhere, the runbook's primary is the member that is restored first.
     served_by: "{{ candidate if 'HOME_MEMBER' in book.parameters else primary }}"
     damaged_since: "{{ (seen.resilience_repository_before | default('2000-01-01 00:00:00', true))[:19] | to_datetime }}"
-    application: "{{ groups['resilience_applications_' ~ resilience_cluster] | default([primary], true) | last }}"
+    application: "{{ resilience_layout.applications | default([primary], true) | last }}"
     version: "{{ seen.cluster.members | default([]) | map(attribute='version') | select | first | default('') }}"
-    instance: "{{ hostvars[primary].resilience_postgresql_cluster_name | default('main') }}"
+    instance: "{{ resilience_layout.hosts[primary].settings.resilience_postgresql_cluster_name }}"
     # The people on call know this from the alert and from their first look.
     known:
       PRIMARY: "{{ served_by }}"
@@ -45,15 +45,14 @@
       DATA: >-
         {{ hostvars[primary].resilience_postgresql_data_directory | default('/var/lib/postgresql/%s/%s' | format(version, instance)) }}
       # The observer's probe uses this gateway.
-      GATEWAY: "{{ groups['resilience_gateways_' ~ resilience_cluster] | sort | first }}"
+      GATEWAY: "{{ resilience_layout.gateway }}"
       APPLICATION: "{{ application }}"
       SERVICE: "{{ hostvars[application].application_service | default('') }}"
       URL: "{{ hostvars[application].application_readiness_url | default('') }}"
-      REPOSITORY: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+      REPOSITORY: "{{ resilience_layout.repository_host }}"
       SLOT: lab_forgotten
       POOL: >-
-        {{ seen.resilience_probe_database | default('resilience') }}/{{ seen.resilience_probe_user | default('resilience_probe')
-        | fraiseql.resilience.login_role(seen.resilience_password_generation | default(1)) }}
+        {{ seen.resilience_host.settings.resilience_probe_database }}/{{ seen.resilience_host.logins.probe }}
       TYPE: "{{ seen.resilience_restore_type | default('') }}"
       TARGET: "{{ seen.resilience_restore_target | default('') }}"
       # The last second in which the object store was complete.

@@ -36,7 +36,7 @@
           verdict: "{{ 'passed' if left_out | length == 0 else 'failed' }}"
           reason: "{{ told }}"
       # The observer records which approvals are spent.
-      delegate_to: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+      delegate_to: "{{ resilience_layout.observer }}"
 
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: ../tasks/common/copy_evidence.yml

@@ -12,15 +12,15 @@ from ansible.parsing.splitter import parse_kv
 from ansible.plugins.action import ActionBase
 from ansible.utils.vars import load_extra_vars
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.confirmation_rules import confirm
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
     RefusedError,
     ResilienceError,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.confirmation_rules import confirm
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import ANSWERS
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, layout
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inventory import Inventory
 
@@ -59,9 +59,10 @@ class ActionModule(ActionBase):
             cluster = confirm(given["cluster"], given["confirmation"], known, destructive=not self._task.check_mode)
             inventory.demand_functions(cluster, given["needed_functions"])
             self._demand_all_hosts(variables["groups"][cluster], cluster)
+            described = layout.described(variables, self._templar, cluster)
         except ResilienceError as error:
             return advice.failure(error, variables)
-        return {"changed": False, "cluster": cluster, **inventory.addressed(cluster)}
+        return {"changed": False, "cluster": cluster, "layout": described, **inventory.addressed(cluster)}
 
     def _demand_all_hosts(self, hosts: t.Iterable[str], cluster: str) -> None:
         """Require that ``--limit`` excludes no host of the cluster.

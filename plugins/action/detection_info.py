@@ -29,6 +29,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fencing import STATUS_OFF, STATUS_ON, Agent
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.layout import described
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.observed import Inventory
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.detected import screen
@@ -67,7 +68,7 @@ class ActionModule(ActionBase):
         try:
             demand_times(given)
             books, left_out = runbooks(Path(given["directory"]))
-            inventory = Inventory(variables)
+            inventory = Inventory(described(variables, self._templar), variables["inventory_hostname"])
             found = self._watched(given, books, inventory, variables)
         except ResilienceError as error:
             return advice.failure(error, variables)
@@ -76,7 +77,7 @@ class ActionModule(ActionBase):
     def _watched(
         self, given: Result, books: list[Runbook], inventory: Inventory, variables: dict[str, t.Any]
     ) -> Result:
-        powers, recognition = Powers(inventory.fence_agents()), detection_rules.Recognition()
+        powers, recognition = Powers(inventory.fence_agents(variables["hostvars"])), detection_rules.Recognition()
         begin, end = time.monotonic(), Deadline(given["within"] or UNKNOWN_SECONDS)
         while True:
             moment = time.monotonic()

@@ -19,6 +19,7 @@ from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import OWN, PROGRAMS
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
@@ -26,6 +27,8 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import a
 
 #: With no_log, Ansible shows neither the diff nor the path.
 HIDDEN = "{host}: {dest} changes. The diff is hidden, because it may contain secrets"
+#: Programs and pages of the collection. Their diffs would push the site's own configuration off the screen.
+BUNDLED = (f"{PROGRAMS}/", f"{OWN}/runbooks.json", "/etc/prometheus/resilience-consoles/")
 #: Each entry has exactly one of these options. All but ``directory`` name the source of a file.
 KINDS = ("template", "copy", "program", "content", "directory")
 ENTRY: dict[str, t.Any] = {
@@ -129,6 +132,12 @@ def planned(wanted: Wanted) -> dict[str, t.Any]:
     return {"before": "", "after": after, "after_header": wanted.dest}
 
 
+def shortened(diff: dict[str, t.Any]) -> dict[str, t.Any]:
+    """Only the name of a bundled file."""
+    dest = diff["after_header"]
+    return {"prepared": f"{dest}: as in the collection\n"} if dest.startswith(BUNDLED) else diff
+
+
 class ActionModule(ActionBase):
     """Renders and compares on the control node. Module owned_files writes on the host."""
 
@@ -165,7 +174,7 @@ class ActionModule(ActionBase):
             **differs,
             "changed": bool(changed),
             "changed_files": [one.dest for one in differ if one.dest in changed],
-            "diff": [planned(one) for one in new] + done["diff"],
+            "diff": [shortened(one) for one in (*map(planned, new), *done["diff"])],
         }
 
     def _wanted(self, entry: dict[str, t.Any], variables: dict[str, t.Any]) -> Wanted:

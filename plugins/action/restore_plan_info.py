@@ -9,7 +9,6 @@ import typing as t
 
 from ansible.plugins.action import ActionBase
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.functions_rules import group_of
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
@@ -50,7 +49,9 @@ class ActionModule(ActionBase):
             given["member"], given["type"] == NEWEST, given["lost_region"], given["accept_loss"]
         )
         try:
-            plan = restore_rules.plan(given["cluster"], site(variables), asked, marks(given["earlier"]))
+            plan = restore_rules.plan(
+                given["cluster"], site(variables["resilience_layout"]), asked, marks(given["earlier"])
+            )
         except ResilienceError as error:
             return advice.failure(error, variables)
         return {
@@ -61,14 +62,11 @@ class ActionModule(ActionBase):
         }
 
 
-def site(variables: t.Mapping[str, t.Any]) -> restore_rules.Site:
-    """The regions of the cluster's members and of its repository host, from the inventory."""
-
-    def regions(function: str) -> dict[str, str]:
-        hosts = variables["groups"].get(group_of(function, variables["resilience_cluster"]), ())
-        return {str(host): str(variables["hostvars"][host].get("resilience_region") or "") for host in hosts}
-
-    return restore_rules.Site(regions("members"), next(iter(regions("repositories").values()), ""))
+def site(layout: t.Mapping[str, t.Any]) -> restore_rules.Site:
+    """The regions of the cluster's members and of its repository host."""
+    regions = {str(name): str(host["region"]) for name, host in layout["hosts"].items()}
+    members = {str(name): regions[name] for name in layout["members"]}
+    return restore_rules.Site(members, regions.get(layout["repository_host"], ""))
 
 
 def marks(results: t.Iterable[t.Mapping[str, t.Any]]) -> dict[str, list[str]]:

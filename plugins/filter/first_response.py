@@ -16,11 +16,7 @@ description:
 positional: _input
 options:
   _input:
-    description: The variable C(hostvars).
-    type: dict
-    required: true
-  groups:
-    description: The variable C(groups).
+    description: The result of the lookup P(fraiseql.resilience.layout#lookup).
     type: dict
     required: true
   host:
@@ -36,7 +32,7 @@ options:
 EXAMPLES = r"""
 - name: Show which hosts the observer checks
   ansible.builtin.debug:
-    msg: "{{ (hostvars | fraiseql.resilience.first_response(groups, inventory_hostname)).kinds }}"
+    msg: "{{ (resilience_layout | fraiseql.resilience.first_response(inventory_hostname)).kinds }}"
 """
 
 RETURN = r"""
@@ -53,9 +49,7 @@ from pathlib import Path
 from ansible.errors import AnsibleFilterError
 
 
-def first_response(
-    hostvars: t.Mapping[str, t.Any], groups: t.Mapping[str, t.Any], host: str, directory: str = ""
-) -> dict[str, t.Any]:
+def first_response(layout: t.Mapping[str, t.Any], host: str, directory: str = "") -> dict[str, t.Any]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
     from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import problems
     from ansible_collections.fraiseql.resilience.plugins.plugin_utils.observed import Inventory
@@ -63,7 +57,7 @@ def first_response(
 
     place = Path(directory) if directory else catalogue.RUNBOOKS
     try:
-        inventory = Inventory({"hostvars": hostvars, "groups": groups, "inventory_hostname": host})
+        inventory = Inventory(layout, host)
         documents = [source.document for source in catalogue.sources(place)]
     except ResilienceError as error:
         raise AnsibleFilterError(error.as_result()["msg"]) from error

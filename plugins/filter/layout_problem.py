@@ -1,33 +1,39 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judges the groups of an inventory before a role changes a host."""
+"""Judges the description of a cluster before a role changes a host."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: layout_problem
-short_description: Which hosts a cluster lacks
+short_description: The mistakes in the description of a cluster
 version_added: 1.0.0
 author: FraiseQL contributors (@fraiseql)
 description:
-  - Internal. Names every function that has too few hosts, too many, or the wrong ones.
-positional: _input, role
+  - Internal. Names wrong names, objectives and severities, and every function that has the wrong hosts.
+positional: _input, host, role
 options:
   _input:
-    description: The cluster as the role C(cluster) describes it for one host.
+    description: The result of the lookup P(fraiseql.resilience.layout#lookup).
     type: dict
     required: true
-  role:
-    description: The role that needs the hosts. By default, all roles that the playbook C(site) runs on this host.
+  host:
+    description: The host that is set up.
     type: str
+    required: true
+  role:
+    description: The role to judge. By default, all roles that the playbook C(site) runs on this host.
+    type: str
+  severities:
+    description: The value of C(resilience_severities).
+    type: dict
 """
 
 EXAMPLES = r"""
-- name: Check that the cluster has the hosts that it needs
-  fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem }}"
+- name: Show what prevents the setup of this host
+  ansible.builtin.debug:
+    msg: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname) }}"
 """
 
 RETURN = r"""
@@ -40,10 +46,14 @@ _value:
 import typing as t
 
 
-def layout_problem(described: t.Mapping[str, t.Any], role: str | None = None) -> str:
-    from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.layout_rules import Layout, problems
+def layout_problem(layout: t.Any, host: str, role: str | None = None, severities: t.Any = None) -> str:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.preflight_rules import problems
+    from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import mistakes
 
-    found = problems(Layout(**described), role)
+    found = [*problems(layout, host, role), *mistakes(severities or {})]
+    # A recovery also runs roles, and must go on without a value that it may not need.
+    if layout["unreadable"] and not role:
+        found.append(f"These variables cannot be read, or have the wrong type: {', '.join(layout['unreadable'])}")
     return ". ".join([*found, "Next: correct the inventory, then run this command again"]) if found else ""
 
 

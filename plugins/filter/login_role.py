@@ -40,12 +40,11 @@ _value:
 
 import typing as t
 
-#: By the remainder of the generation.
-ENDINGS: t.Final = ("_b", "_a")
-
 
 def login_role(name: t.Any, generation: t.Any) -> str:
-    return str(name) if int(generation) < 2 else f"{name}{ENDINGS[int(generation) % 2]}"
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import layout_rules
+
+    return layout_rules.login_role(str(name), int(generation))
 
 
 class FilterModule:

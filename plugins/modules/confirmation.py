@@ -78,6 +78,10 @@ observer:
   returned: if O(state=asked)
   type: str
   sample: observer-1
+layout:
+  description: The description of the cluster, as from the lookup P(fraiseql.resilience.layout#lookup).
+  returned: if O(state=asked)
+  type: dict
 hosts:
   description: Each host of the cluster, with the groups that playbooks address.
   returned: if O(state=asked)

@@ -17,7 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence impor
 #: Actions that only read, decide, or record the run itself. Modules whose names end in ``_info`` also only read.
 HARMLESS: t.Final = frozenset({
     "add_host", "assert", "debug", "evidence", "evidence_copies", "fail", "find", "gather_facts", "group_by", "ping",
-    "rto_timer", "set_fact", "setup", "slurp", "stat", "validate_argument_spec", "wait_for",
+    "rto_timer", "set_fact", "setup", "setup_record", "slurp", "stat", "validate_argument_spec", "wait_for",
 })  # fmt: skip
 #: Errors that a check raises before the work. After any other error, the work may be half done.
 REFUSALS: t.Final = ("InputError", "RefusedError")

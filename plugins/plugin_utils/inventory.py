@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
 
 
 class Inventory:
@@ -32,12 +32,14 @@ class Inventory:
         return host in self._groups.get(self._called_by(host)["members"], ())
 
     def addressed(self, cluster: str) -> dict[str, t.Any]:
-        """The cluster's observer, and for each host the groups that playbooks address."""
+        """The cluster's observer, and for each of its hosts the groups that playbooks address."""
         hosts = self.by_function(cluster)
         groups = functions_rules.addressed(cluster, hosts)
         return {
             "observer": hosts["observers"][0],
-            "hosts": [{"name": host, "groups": names} for host, names in groups.items()],
+            "hosts": [
+                {"name": host, "groups": groups.get(host, [])} for host in {**groups, **self._called_in(cluster)}
+            ],
         }
 
     def demand_functions(self, cluster: str, functions: t.Iterable[str]) -> None:
@@ -65,7 +67,6 @@ class Inventory:
         if host not in self._called:
             own = self._variables[host]
             self._called[host] = {
-                function: str(own.get(variable) or usual)
-                for function, (variable, usual) in functions_rules.VARIABLES.items()
+                function: str(own.get(variable) or function) for function, variable in functions_rules.VARIABLES.items()
             }
         return self._called[host]

@@ -8,92 +8,57 @@ from __future__ import annotations
 import typing as t
 from collections.abc import Mapping
 
-from ansible.module_utils.parsing.convert_bool import boolean
-
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.members_facts import SSH_PORT
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fencing import Agent
 
-Result = dict[str, t.Any]
-
-#: Groups by function: the kind of host, the variable that names the group, and the group's default name.
-GROUPS: t.Final = {
-    "member": ("resilience_members_group", "members"),
-    "gateway": ("resilience_gateways_group", "gateways"),
-    "observer": ("resilience_observers_group", "observers"),
-    "repository": ("resilience_repositories_group", "repositories"),
-    "application": ("resilience_applications_group", "applications"),
-}
-#: The kinds of host that have a health agent.
-WATCHED = frozenset({"member", "gateway", "observer", "application"})
+#: The kind of host for each function that an observer checks.
+KINDS: t.Final = {
+    "members": "member", "gateways": "gateway", "observers": "observer", "repositories": "repository",
+    "applications": "application",
+}  # fmt: skip
 
 
 class Inventory:
-    """The hosts of the task's cluster, with the kinds and the address of each."""
+    """The hosts of an observer's cluster, with the kinds and the address of each."""
 
-    def __init__(self, variables: Mapping[str, t.Any]) -> None:
-        self._all, self._own = variables["hostvars"], str(variables["inventory_hostname"])
-        groups, cluster = variables["groups"], self._of(self._own, "resilience_cluster", "")
-        if cluster not in groups:
+    def __init__(self, layout: Mapping[str, t.Any], observer: str) -> None:
+        if observer not in layout["hosts"]:
             raise InputError(
-                f"resilience_cluster of {self._own} is not the name of a group",
-                given=f"resilience_cluster={cluster}",
+                f"resilience_cluster of {observer} is not the name of its group",
+                given=f"resilience_cluster={layout['name']}",
                 possible="a group of the inventory that contains all hosts of the cluster",
                 next_step="set resilience_cluster for all hosts of that group",
             )
-        self.cluster = str(cluster)
+        self._layout, self._own = layout, layout["hosts"][observer]
+        self.cluster = str(layout["name"])
         self.kinds: dict[str, list[str]] = {}
-        for kind, (variable, usual) in GROUPS.items():
-            for host in groups.get(self._of(self._own, variable, usual), ()):
-                if host in groups[cluster]:
-                    self.kinds.setdefault(str(host), []).append(kind)
+        for function, kind in KINDS.items():
+            for name, host in layout["hosts"].items():
+                if function in host["functions"]:
+                    self.kinds.setdefault(str(name), []).append(kind)
 
-    def places(self) -> Result:
+    def places(self) -> dict[str, t.Any]:
         """The addresses that the observer checks."""
-        watched = [host for host, kinds in self.kinds.items() if WATCHED.intersection(kinds)]
-        return {
-            "agents": {
-                host: f"http://{_bracketed(self._address(host))}:{self._of(host, 'health_port', 8008)}"
-                for host in watched
-            },
-            "hosts": {host: [self._address(host), self._ssh_port(host)] for host in self.kinds},
-            "alerts": self._prometheus(),
-        }
-
-    def fence_agents(self) -> dict[str, Agent]:
-        """The fence agents, by member."""
-        found = {}
-        for host in self.kinds:
-            agent = self._of(host, "resilience_fence_agent", None) or {}
-            if "member" in self.kinds[host] and "path" in agent:
-                options = {str(key): str(value) for key, value in (agent.get("options") or {}).items()}
-                found[host] = Agent(str(agent["path"]), options)
-        return found
-
-    def _prometheus(self) -> Result | None:
-        """The Prometheus of the observer that runs the check; None without monitoring."""
-        host = self._own
-        if not boolean(self._of(host, "resilience_monitoring", False)):
-            return None
-        tls = str(self._of(host, "tls_directory", "/etc/fraiseql-resilience/tls"))
-        return {
-            "host": self._address(host),
-            "port": int(self._of(host, "monitoring_prometheus_port", 9090)),
+        hosts = {name: self._layout["hosts"][name] for name in self.kinds}
+        prometheus = {
+            "host": self._own["address"],
+            "port": self._own["settings"]["monitoring_prometheus_port"],
             "cluster": self.cluster,
-            "tls": {"ca": f"{tls}/ca.crt", "cert": f"{tls}/host.crt", "key": f"{tls}/host.key"},
+            "tls": {name: self._own["tls"][name] for name in ("ca", "cert", "key")},
+        }
+        return {
+            "agents": {name: host["agent"] for name, host in hosts.items() if "health" in host["roles"]},
+            "hosts": {name: [host["address"], host["ssh_port"]] for name, host in hosts.items()},
+            "alerts": prometheus if self._layout["monitoring"] else None,
         }
 
-    def _address(self, host: str) -> str:
-        return str(self._of(host, "resilience_address", host))
-
-    def _ssh_port(self, host: str) -> int:
-        """The port that observers use for this host, or else the port that Ansible uses."""
-        told = self._of(host, "observer_ssh_port", self._of(self._own, "observer_ssh_port", 0))
-        return int(told) or int(self._of(host, "ansible_port", SSH_PORT))
-
-    def _of(self, host: str, name: str, default: t.Any) -> t.Any:
-        return self._all[host].get(name, default)
-
-
-def _bracketed(address: str) -> str:
-    return f"[{address}]" if ":" in address else address
+    def fence_agents(self, hostvars: Mapping[str, t.Any]) -> dict[str, Agent]:
+        """The fence agents, by member. Their options may be secrets, so the description does not have them."""
+        agents = {str(name): hostvars[name].get("resilience_fence_agent") or {} for name in self._layout["members"]}
+        return {
+            name: Agent(
+                str(agent["path"]), {str(key): str(value) for key, value in (agent.get("options") or {}).items()}
+            )
+            for name, agent in agents.items()
+            if "path" in agent
+        }

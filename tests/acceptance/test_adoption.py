@@ -136,7 +136,8 @@ def test_the_playbooks_work(site: Site) -> None:
 
 
 def test_a_second_site_changes_nothing(site: Site) -> None:
-    assert set(re.findall(r"changed=(\d+)", site.succeed("site"))) == {"0"}
+    said = site.succeed("site", "-e resilience_site_mode=full")
+    assert set(re.findall(r"changed=(\d+)", said)) == {"0"}
 
 
 def test_what_is_special_about_the_cluster_still_holds(site: Site, name: str, record_property: Record) -> None:

@@ -16,13 +16,14 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "unit" / "samples"))
 
 from ansible.utils.vars import merge_hash
+from described import described
 from evidence_folders import make_key, seal, signers
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.functions_rules import group_of
 from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.model import Facts, Record
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import utc
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.functions_rules import VARIABLES
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import NAMESPACE
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity import facts, report, source
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.catalogue import loaded
@@ -41,11 +42,12 @@ def position(text: str, part: str) -> int:
 def _described(inventory: str) -> t.Any:
     """Reading all runbooks is slow, and most cases have the same inventory."""
     hosts, variables = json.loads(inventory)
-    groups = {"all": list(hosts), "orders": list(hosts)}
-    for name, host in hosts.items():
-        groups.setdefault(group_of(host["function"], "orders"), []).append(name)
+    having = {one: [name for name, host in hosts.items() if host["function"] == one] for one in VARIABLES}
     regions = {name: {"resilience_region": host["region"]} for name, host in hosts.items()}
-    return facts.site("orders", {"groups": groups, "hostvars": regions}, variables.get)
+    known = {"groups": {"all": list(hosts), "orders": list(hosts)}}
+    return facts.site(
+        "orders", {**known, "resilience_layout": described(regions, **having, **variables)}, variables.get
+    )
 
 
 class Site:

@@ -162,7 +162,7 @@ class Bench:
 
 
 def second_site(bench: Bench) -> Samples:
-    said, begin = bench.play("site")
+    said, begin = bench.play("site", "-e", "resilience_site_mode=full")
     seconds = time.monotonic() - begin
     recap = said[said.rindex("PLAY RECAP") :]
     changed = sum(int(count) for count in re.findall(r"changed=(\d+)", recap))

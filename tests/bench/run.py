@@ -54,6 +54,7 @@ import reported
 import results
 import rounds
 import runbooks
+import site_drift
 import slow_series
 import soaked
 import verify_standard
@@ -89,6 +90,7 @@ TPS = backup_tps.Site()
 #: In this order, each measurement leaves a healthy lab for the next one. At the end, Patroni's cluster replaces ours.
 MEASUREMENTS = {
     "second_site": Measurement(ours=rounds.second_site),
+    "site_drift": Measurement(ours=site_drift.repaired, reference=site_drift.made, rounds=1),
     "switchover": Measurement(ours=rounds.switchover),
     "host_lost": Measurement(ours=rounds.host_lost),
     "partition": Measurement(ours=rounds.partition, rounds=10),

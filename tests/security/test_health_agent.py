@@ -64,7 +64,8 @@ def test_only_the_agents_user_can_log_in_with_its_roles(cluster: real.Cluster) -
     settings(cluster, cluster.port)  # Creates the agent's roles.
     words: dict[str, t.Any] = {
         "postgresql_peer_networks": [], "postgresql_hba_entries": [], "resilience_ha_engine": "manual",
-        "__postgresql_sources": [], "resilience_probe_database": "resilience", "resilience_probe_user": "probe",
+        "__postgresql_access": {"sources": []}, "resilience_host": {"settings": {"health_user": "postgres"}},
+        "resilience_probe_database": "resilience", "resilience_probe_user": "probe",
         "resilience_monitor_user": "monitor", "resilience_replication_user": "replicator",
     }  # fmt: skip
     tasks = yaml.safe_load((ROLE / "tasks/configure.yml").read_text(encoding="utf-8"))
@@ -74,7 +75,7 @@ def test_only_the_agents_user_can_log_in_with_its_roles(cluster: real.Cluster) -
     hba, ident = cluster.folder / "data/pg_hba.conf", cluster.folder / "data/pg_ident.conf"
     before = hba.read_text()
     cluster.write(hba, rules)
-    cluster.write(ident, environment.from_string(maps).render())
+    cluster.write(ident, environment.from_string(maps).render(words))
     cluster.sql("SELECT pg_reload_conf()")
 
     def gets_in(user: str, role: str) -> bool:

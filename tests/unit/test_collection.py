@@ -24,7 +24,7 @@ from ansible.template import Templar, trust_as_template
 from ansible.vars.reserved import get_reserved_names
 from packaging.requirements import Requirement
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
 
 TOP = Path(__file__).resolve().parents[2]
 COLLECTION = "fraiseql.resilience"

@@ -14,8 +14,8 @@
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    stanza: "{{ resilience_layout.stanza }}"
+    repository: "{{ resilience_layout.repository_host }}"
     lab_repository_host: "{{ repository }}"
     lab_sabotaged_host: "{{ repository }}"
     lab_stanza: "{{ stanza }}"

@@ -18,7 +18,7 @@
         tasks_from: run.yml
       vars:
         lab_wanted_hosts: "{{ hostvars[observer].members_elsewhere }}"
-        observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+        observer: "{{ resilience_layout.observer }}"
 
 - name: Restore the cluster in the other region
   ansible.builtin.import_playbook: ../../restore.yml

@@ -27,8 +27,8 @@
     - name: Find the drop in the WAL, and restore the test table
       ansible.builtin.include_tasks: ../../tasks/restore_table/restore_tables.yml
       vars:
-        repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
-        resilience_table: "{{ resilience_probe_database | default('resilience') }}.{{ table }}"
+        repository: "{{ resilience_layout.repository_host }}"
+        resilience_table: "{{ resilience_host.settings.resilience_probe_database }}.{{ table }}"
         resilience_restore_since: "{{ drill_table.stdout | trim }}"
         asked_time: ""
         asked_mistake: drop

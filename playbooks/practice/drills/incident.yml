@@ -20,7 +20,7 @@
   tasks:
     - name: Check that Alertmanager notifies the phone of a second person
       fraiseql.resilience.require:
-        that: phones | selectattr('step', 'defined') | selectattr('step', '==', 2) | length > 0 and responder_phone_url | default('') | length > 0
+        that: phones | selectattr('step', 'defined') | selectattr('step', '==', 2) | length > 0 and resilience_host.settings.responder_phone_url | length > 0
         message: >-
           No second person can acknowledge alerts of {{ resilience_cluster }} on a phone, so this drill cannot run
         kind: input
@@ -84,7 +84,7 @@
   vars: &drilled
     # Tasks on this machine do not need root, and the user may not be allowed to become root here.
     ansible_become: false
-    observer: "{{ groups['resilience_observer_' ~ resilience_cluster] | first }}"
+    observer: "{{ resilience_layout.observer }}"
     seen: "{{ hostvars[observer] }}"
     phones: "{{ seen.monitoring_receivers | selectattr('kind', '==', 'ntfy') }}"
     first: "{{ phones | rejectattr('step', 'defined') | first }}"
@@ -154,7 +154,7 @@
   ansible.builtin.import_playbook: ../../incidents/recorded.yml
   vars:
     resilience_incident_mode: noted
-    resilience_incident: &this "{{ hostvars[groups['resilience_observer_' ~ resilience_cluster] | first].responded.incident }}"
+    resilience_incident: &this "{{ hostvars[resilience_layout.observer].responded.incident }}"
     resilience_incident_drill: true
     resilience_incident_impact: Nobody can save data
     resilience_incident_commander: &leader "{{ hostvars.localhost.people[1] }}"

@@ -28,7 +28,7 @@
 
         - name: Wait until every repository has the test table
           fraiseql.resilience.pgbackrest_stanza:
-            stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+            stanza: "{{ resilience_layout.stanza }}"
             state: checked
           delegate_to: "{{ cluster.primary }}"
 

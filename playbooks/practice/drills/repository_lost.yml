@@ -25,8 +25,8 @@
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    stanza: "{{ resilience_layout.stanza }}"
+    repository: "{{ resilience_layout.repository_host }}"
   tasks:
     - name: Take a backup in repository 1
       ansible.builtin.include_tasks: ../../tasks/common/take_first_backup.yml

@@ -34,7 +34,7 @@
           - psql
           - -XAtq
           - --dbname=dbname=postgres options=-csearch_path=pg_catalog
-          - --port={{ hostvars[cluster.primary].resilience_postgresql_port | default(5432) }}
+          - --port={{ resilience_layout.hosts[cluster.primary].settings.resilience_postgresql_port }}
           - --command=SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep'
         chdir: /
       delegate_to: "{{ cluster.primary }}"

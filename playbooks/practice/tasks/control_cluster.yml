@@ -9,7 +9,7 @@
       - psql
       - -XAtq
       - --dbname=dbname=postgres options=-csearch_path=pg_catalog
-      - --port={{ hostvars[cluster.primary].resilience_postgresql_port | default(5432) }}
+      - --port={{ resilience_layout.hosts[cluster.primary].settings.resilience_postgresql_port }}
       - --command=SELECT pg_switch_wal() FROM pg_logical_emit_message(true, 'resilience', 'control')
     chdir: /
   delegate_to: "{{ cluster.primary }}"

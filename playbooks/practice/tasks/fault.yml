@@ -16,7 +16,7 @@
     lab_faulty_host: "{{ host }}"
     lab_fault_made: "{{ made }}"
     lab_fault_undone: "{{ undone }}"
-    psql: cd / && runuser --user=postgres -- psql -XAtq --set=ON_ERROR_STOP=1 --port={{ hostvars[host].resilience_postgresql_port | default(5432) }}
+    psql: cd / && runuser --user=postgres -- psql -XAtq --set=ON_ERROR_STOP=1 --port={{ resilience_layout.hosts[host].settings.resilience_postgresql_port }}
 
 - name: fault | Store the host of the injected fault in a variable
   ansible.builtin.set_fact:

@@ -89,7 +89,7 @@
         - name: Stop the probe clients of the training
           fraiseql.resilience.recovery_probe:
             state: stopped
-          when: inventory_hostname in groups['resilience_observers_' ~ resilience_cluster]
+          when: inventory_hostname in resilience_layout.observers
       rescue:
         - name: Store in a variable why the injected faults could not be ended
           ansible.builtin.set_fact:

@@ -36,7 +36,8 @@
 
     - name: Wait until the health agent answers
       ansible.builtin.uri:
-        url: "http://{{ health_listen_address | default('127.0.0.1', true) | regex_replace('^(.*:.*)$', '[\\1]') }}:{{ health_port | default(8008) }}/livez"
+        url: "http://{{ health_listen_address | default('127.0.0.1', true)
+          | regex_replace('^(.*:.*)$', '[\\1]') }}:{{ resilience_host.settings.health_port }}/livez"
         timeout: 2
         use_proxy: false
       register: agent

@@ -8,10 +8,7 @@
   gather_facts: false
   vars:
     watched: >-
-      {{ groups['resilience_members_' ~ resilience_cluster]
-         | union(groups['resilience_gateways_' ~ resilience_cluster] | default([]))
-         | union(groups['resilience_observers_' ~ resilience_cluster])
-         | union(groups['resilience_applications_' ~ resilience_cluster] | default([])) }}
+      {{ resilience_layout.hosts.values() | selectattr('roles', 'contains', 'health') | map(attribute='name') }}
     silent: "{{ agents.results | rejectattr('status', '==', 200) | map(attribute='item') }}"
   tasks:
     - name: Read the cluster's state from the observer
@@ -21,14 +18,12 @@
 
     - name: Ask each health agent whether it runs
       ansible.builtin.uri:
-        url: "http://{{ address | regex_replace('^(.*:.*)$', '[\\1]') }}:{{ hostvars[item].health_port | default(8008) }}/livez"
+        url: "{{ resilience_layout.hosts[item].agent }}/livez"
         # -1 means that the host cannot be reached. A later task reports it.
         status_code: [-1, 200]
         timeout: 3
         use_proxy: false
       loop: "{{ watched }}"
-      vars:
-        address: "{{ hostvars[item].resilience_address | default(item) }}"
       register: agents
       changed_when: false
       check_mode: false

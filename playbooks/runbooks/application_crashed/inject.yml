@@ -8,7 +8,7 @@
       ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: application_crashed
-        host: "{{ groups['resilience_applications_' ~ resilience_cluster] | last }}"
+        host: "{{ resilience_layout.applications | last }}"
         detail: "{{ unit }} on {{ host }} is stopped"
         made: systemctl stop {{ unit }}
         undone: systemctl start {{ unit }}

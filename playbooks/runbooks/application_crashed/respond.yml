@@ -34,7 +34,7 @@
         use_proxy: false
       register: answer
       until: answer is succeeded
-      retries: "{{ application_ready_seconds | default(60) }}"
+      retries: "{{ resilience_host.settings.application_ready_seconds }}"
       delay: 1
       when: not ansible_check_mode
 

@@ -9,7 +9,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    watched: "{{ groups['resilience_applications_' ~ resilience_cluster] }}"
+    watched: "{{ resilience_layout.applications }}"
     within: "{{ resilience_verify_within | default(30) | int }}"
     told: "{{ answers.results | selectattr('status', 'defined') }}"
     unready: "{{ told | rejectattr('status', '==', 200) | map(attribute='item') }}"

@@ -11,8 +11,7 @@
         host: "{{ cluster.primary }}"
         detail: "the first line of pg_hba.conf on {{ cluster.primary }} refuses {{ application }}"
         application: >-
-          {{ hostvars[host].resilience_probe_user | default('resilience_probe')
-             | fraiseql.resilience.login_role(hostvars[host].resilience_password_generation | default(1)) }}
+          {{ resilience_layout.hosts[host].logins.probe }}
         # The reload takes a moment. Until then, PostgreSQL would accept the application again.
         made: |
           file=$({{ psql }} --command='SHOW hba_file')

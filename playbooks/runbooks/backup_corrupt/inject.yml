@@ -7,8 +7,8 @@
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   vars:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    stanza: "{{ resilience_layout.stanza }}"
+    repository: "{{ resilience_layout.repository_host }}"
   tasks:
     - name: Create a test table
       ansible.builtin.include_tasks: ../../practice/tasks/drill_table.yml

@@ -6,7 +6,7 @@
   vars:
     standby: "{{ cluster.members | map(attribute='name') | reject('==', cluster.primary) | last }}"
     its: "{{ hostvars[standby] }}"
-    directory: "{{ its.tls_directory | default('/etc/fraiseql-resilience/tls') }}"
+    directory: "{{ resilience_layout.hosts[standby].tls.directory }}"
     installed: "{{ directory }}/host.crt"
     kept: /var/lib/lab-fault/certificate_expiry/host.crt
   tasks:

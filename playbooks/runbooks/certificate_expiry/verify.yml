@@ -8,8 +8,8 @@
   gather_facts: false
   any_errors_fatal: true
   vars:
-    directory: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}"
-    address: "{{ resilience_address | default(inventory_hostname) }}"
+    directory: "{{ resilience_host.tls.directory }}"
+    address: "{{ resilience_host.address }}"
   tasks:
     - name: Check whether this collection installed a certificate
       ansible.builtin.stat:

@@ -25,6 +25,6 @@
         detail: "pg_receivewal on {{ repository }} is stopped, too"
         made: systemctl stop resilience-receivewal.service
         undone: systemctl start resilience-receivewal.service
-        repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+        repository: "{{ resilience_layout.repository_host }}"
   vars:
     region: "{{ (cluster.members | selectattr('name', '==', cluster.primary) | first).region }}"

@@ -22,7 +22,7 @@
           fraiseql.resilience.received_wal:
             state: attached
           delegate_to: "{{ repository }}"
-          loop: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) }}"
+          loop: "{{ resilience_layout.repository_hosts }}"
           loop_control:
             loop_var: repository
           register: receivers

@@ -12,7 +12,7 @@
         detail: "{{ cluster.primary }}: idle sessions of an application use all connection slots"
         leaker: lab_leaker
         unit: lab-fault-connections_exhausted-application
-        server_port: "{{ hostvars[host].resilience_postgresql_port | default(5432) }}"
+        server_port: "{{ resilience_layout.hosts[host].settings.resilience_postgresql_port }}"
         # Retry a refused connection, as applications do.
         program: |
           import psycopg, time

@@ -21,9 +21,9 @@
       {{ [outside.primary] if outside.primary is not none
          else outside.members | selectattr('reason', 'search', 'connection slots are reserved|too many clients') | map(attribute='name') }}
     own:
-      - "{{ hostvars[full | first].resilience_replication_user | default('resilience_replicator') }}"
-      - "{{ hostvars[full | first].resilience_monitor_user | default('resilience_monitor') }}"
-      - "{{ hostvars[full | first].resilience_probe_user | default('resilience_probe') }}"
+      - "{{ resilience_layout.hosts[full | first].settings.resilience_replication_user }}"
+      - "{{ resilience_layout.hosts[full | first].settings.resilience_monitor_user }}"
+      - "{{ resilience_layout.hosts[full | first].settings.resilience_probe_user }}"
     crowded: "{{ slots.used * 100 >= slots.slots * (resilience_crowded_percent | default(80) | float) }}"
     holder: "{{ slots.roles | rejectattr('kept') | rejectattr('role', 'in', own | product(['', '_a', '_b']) | map('join')) | first | default({}) }}"
     wanted: "{{ resilience_connection_limit | default(slots.slots // 2) | int }}"

@@ -12,6 +12,6 @@
         detail: "PgBouncer on {{ gateway }} is stopped"
         made: systemctl stop pgbouncer.service
         undone: systemctl start pgbouncer.service
-      loop: "{{ groups['resilience_gateways_' ~ resilience_cluster] }}"
+      loop: "{{ resilience_layout.gateways }}"
       loop_control:
         loop_var: gateway

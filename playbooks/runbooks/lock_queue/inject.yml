@@ -12,8 +12,8 @@
         detail: "{{ cluster.primary }}: an idle transaction has changed a row, and other sessions wait for its table"
         schema: lab_lock_queue
         unit: lab-fault-lock_queue-sessions
-        database: "{{ hostvars[host].resilience_probe_database | default('resilience') }}"
-        server_port: "{{ hostvars[host].resilience_postgresql_port | default(5432) }}"
+        database: "{{ resilience_layout.hosts[host].settings.resilience_probe_database }}"
+        server_port: "{{ resilience_layout.hosts[host].settings.resilience_postgresql_port }}"
         program: |
           import psycopg, threading, time
 

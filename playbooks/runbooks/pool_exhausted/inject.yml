@@ -10,8 +10,8 @@
         fault: pool_exhausted
         host: "{{ inventory_hostname }}"
         detail: "{{ size }} long statements use all connections of the clients' pool"
-        gateway: "{{ groups['resilience_gateways_' ~ resilience_cluster] | sort | first }}"
-        size: "{{ hostvars[gateway].gateway_pool_size | default(20) }}"
+        gateway: "{{ resilience_layout.gateway }}"
+        size: "{{ resilience_layout.hosts[gateway].settings.gateway_pool_size }}"
         unit: lab-fault-pool_exhausted-reports
         # When the client has gone, PostgreSQL ends the statement within a second.
         program: |

@@ -15,10 +15,10 @@
       block:
         - name: Check that synchronous replication is off
           fraiseql.resilience.require:
-            that: hostvars[cluster.primary].resilience_protection | default('sync') == 'async'
+            that: resilience_layout.hosts[cluster.primary].settings.resilience_protection == 'async'
             message: >-
               The drill would block all commits: resilience_drill_behind_seconds={{ behind_seconds }} cuts the standbys off, and with
-              resilience_protection={{ hostvars[cluster.primary].resilience_protection | default('sync') }} each commit waits for a standby
+              resilience_protection={{ resilience_layout.hosts[cluster.primary].settings.resilience_protection }} each commit waits for a standby
             next_step: run the playbook site with -e resilience_protection=async, then run the drill again with the same option
 
         - name: Cut the standbys off from the primary

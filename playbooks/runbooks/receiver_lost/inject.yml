@@ -12,4 +12,4 @@
         detail: "pg_receivewal on {{ repository }} is stopped"
         made: systemctl stop resilience-receivewal.service
         undone: systemctl start resilience-receivewal.service
-        repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+        repository: "{{ resilience_layout.repository_host }}"

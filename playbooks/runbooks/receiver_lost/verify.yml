@@ -7,11 +7,6 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
-    - name: Load the cluster's variables
-      ansible.builtin.include_role:
-        name: fraiseql.resilience.cluster
-        public: true
-
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
         healthy_within: "{{ resilience_verify_within | default(30) }}"
@@ -21,11 +16,11 @@
       ansible.builtin.include_tasks: ../../tasks/runbook/judge_checks.yml
       vars:
         checks:
-          # A cluster without pg_receivewal passes this check.
+          # A cluster without pg_receivewal would pass the second check.
           - name: there_is_a_receiver
-            verdict: "{{ 'passed' if __resilience_receivers | length > 0 else 'failed' }}"
+            verdict: "{{ 'passed' if resilience_layout.receivers | length > 0 else 'failed' }}"
             reason: >-
-              {{ __resilience_receivers | map(attribute='name') | join(', ')
+              {{ resilience_layout.receivers | map(attribute='name') | join(', ')
                  | default(resilience_cluster ~ ' does not run pg_receivewal (pgbackrest_receiver_enabled)', true) }}
           - name: the_receiver_receives
             verdict: "{{ cluster.verdict }}"

@@ -38,7 +38,7 @@
     replaced: "{{ split.primary == given_up and (history_problem | default({})).replaced | default(false) }}"
     fenced: "{{ giving_way if primaries | length > 1 or replaced else [] }}"
     unheld: >-
-      {{ (groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort)[1:] }}
+      {{ resilience_layout.gateways[1:] }}
   tasks:
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -116,5 +116,5 @@
     runbook: split_brain
     held: "{{ groups[resilience_cluster] | map('extract', hostvars) | selectattr('hold.held_seconds', 'defined') | length > 0 }}"
     left_untested: >-
-      {{ (groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort)[1:]
+      {{ resilience_layout.gateways[1:]
          | map('regex_replace', '^(.*)$', 'Clients of gateway \1, which did not wait at the gateway') if held | bool else [] }}

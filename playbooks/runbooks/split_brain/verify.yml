@@ -9,7 +9,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
+    repository: "{{ resilience_layout.repository_host }}"
     elsewhere: "{{ archive.timelines | rejectattr('newest', '==', cluster.timeline) }}"
   tasks:
     - name: Read the cluster's state from the observer
@@ -19,7 +19,7 @@
 
     - name: Read the timelines in the archive
       fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         read_wal: false
       delegate_to: "{{ repository }}"
       register: archive

@@ -76,7 +76,7 @@
     # The store may accept connections before it can serve objects.
     - name: Wait until a WAL segment reaches every repository
       fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         state: checked
       delegate_to: "{{ cluster.primary }}"
       register: archived

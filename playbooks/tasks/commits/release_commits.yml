@@ -5,7 +5,7 @@
 - name: commits | release_commits | Record on the observers which member commits without a standby
   ansible.builtin.import_tasks: record_protection.yml
   vars:
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
 
 - name: commits | release_commits | Let commits go on without a synchronous standby
   fraiseql.resilience.commit_wait:

@@ -18,4 +18,4 @@
     alone: "{{ connected.primary }}"
   when:
     - connected.engine == 'manual' and 'no_synchronous_standby' in connected.hazards | map(attribute='code')
-    - hostvars[connected.primary].resilience_protection | default('sync') != 'sync_strict'
+    - resilience_layout.hosts[connected.primary].settings.resilience_protection != 'sync_strict'

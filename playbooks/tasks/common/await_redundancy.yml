@@ -27,7 +27,7 @@
 - name: common | await_redundancy | Protect commits again if a recovery let them go on without a standby
   ansible.builtin.include_tasks: ../commits/protect_commits.yml
   vars:
-    observers: "{{ groups['resilience_observers_' ~ resilience_cluster] }}"
+    observers: "{{ resilience_layout.observers }}"
     tolerated: *tolerated
   when: cluster.engine == 'manual' and cluster.primary is not none
 
@@ -59,7 +59,7 @@
   block:
     - name: common | await_redundancy | Wait until every repository has WAL of the current timeline
       fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         state: checked
       delegate_to: "{{ cluster.primary }}"
 

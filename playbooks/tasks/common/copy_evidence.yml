@@ -13,16 +13,14 @@
     timeout: "{{ hostvars[copies_host].resilience_evidence_copies_timeout | default(omit) }}"
   delegate_to: "{{ copies_host }}"
   # Hosts of a lost region come last, so that the copy does not wait for them.
-  loop: >-
-    {%- set found, lost = [], [] -%}
-    {%- for function in ['repositories', 'observers'] -%}
-    {%-   for host in groups[resilience_cluster | default('')] | default([])
-            if host in groups[hostvars[host]['resilience_' ~ function ~ '_group'] | default(function)] | default([]) -%}
-    {%-     set is_lost = hostvars[host].resilience_region | default('') | string == resilience_lost_region | default(none) | string -%}
-    {%-     set _ = (lost if is_lost else found).append(host) -%}
-    {%-   endfor -%}
-    {%- endfor -%}
-    {{ (found + lost) | unique }}
+  loop: "{{ (copies_hosts | rejectattr('region', 'in', copies_lost) + copies_hosts) | map(attribute='name') | unique }}"
+  vars:
+    # Not every playbook has described the cluster.
+    copies_layout: "{{ lookup('fraiseql.resilience.layout') }}"
+    copies_hosts: >-
+      {%- set layout = copies_layout -%}
+      {{ layout | fraiseql.resilience.of_hosts(layout.repository_hosts + layout.observers, name='name', region='region') }}
+    copies_lost: "{{ [resilience_lost_region | string] if resilience_lost_region is defined else [] }}"
   loop_control:
     loop_var: copies_host
   register: evidence_copies

@@ -6,4 +6,4 @@
     tasks_from: logins.yml
   vars:
     __postgresql_primary_now: "{{ hostvars[observer].cluster.primary }}"
-  when: resilience_password_generation | default(1) | int > 1
+  when: resilience_host.settings.resilience_password_generation > 1

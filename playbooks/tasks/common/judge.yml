@@ -3,13 +3,6 @@
 # evidence.
 # Needs: outage_expected, failures_allowed, required_phases, not_tested. May have: cut, more_checks, outage_watched,
 # probe_name, failover_archive, resilience_accept_loss.
-- name: common | judge | Read the cluster's recovery objectives
-  ansible.builtin.include_role:
-    name: fraiseql.resilience.cluster
-    public: true
-    # This check would read all secrets, and after a disaster, their vault may not answer.
-    rolespec_validate: false
-
 - name: common | judge | Wait until every probe client writes
   fraiseql.resilience.recovery_probe:
     name: "{{ probe_name | default(omit) }}"
@@ -56,7 +49,7 @@
   fraiseql.resilience.recovery_objectives_info:
     account: "{{ account }}"
     marks: "{{ kept.marks }}"
-    objectives: "{{ resilience_objectives }}"
+    objectives: "{{ resilience_layout.objectives }}"
     outage_watched: "{{ outage_watched | default(true) }}"
     outage_expected: "{{ outage_expected }}"
     failures_allowed: "{{ failures_allowed }}"
@@ -107,16 +100,16 @@
   ansible.builtin.import_tasks: copy_evidence.yml
   vars:
     # The dashboard also shows earlier operations.
-    copies_operations: "{{ ['*'] if resilience_monitoring | bool else [] }}"
+    copies_operations: "{{ ['*'] if resilience_layout.monitoring else [] }}"
 
 # A successful recovery must not fail because the dashboard cannot show it.
 - name: common | judge | Show the operation's result on the dashboard
-  when: resilience_monitoring | bool
+  when: resilience_layout.monitoring
   block:
     - name: common | judge | Write the operation's result for the dashboard
       fraiseql.resilience.files:
         files:
-          - dest: "{{ backup_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/resilience_operations.prom"
+          - dest: "{{ resilience_host.settings.backup_metrics_directory }}/resilience_operations.prom"
             content: "{{ lookup('fraiseql.resilience.operation_metrics', evidence, cluster=resilience_cluster) }}"
             # Like all files in this directory, it belongs to the user of the node exporter.
             owner: prometheus

@@ -5,11 +5,11 @@
   fraiseql.resilience.serving_info:
     repositories: "{{ serving_repositories | default(false) }}"
     agent_address: "{{ hostvars[item].health_listen_address | default(omit, true) }}"
-    agent_port: "{{ hostvars[item].health_port | default(omit) }}"
+    agent_port: "{{ resilience_layout.hosts[item].settings.health_port }}"
   delegate_to: "{{ item }}"
   loop: >-
     {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('ssh_answers') | map(attribute='name') | unique
-       | select('in', groups['resilience_members_' ~ resilience_cluster]) }}
+       | select('in', resilience_layout.members) }}
   loop_control:
     # A repository that hangs would cost its timeout on each member.
     break_when: >-

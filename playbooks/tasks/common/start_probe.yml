@@ -28,13 +28,11 @@
     # As users do: to each host of the application, or to one address for all of them.
     requests: >-
       {%- set found = [] -%}
-      {%- for host in groups['resilience_applications_' ~ resilience_cluster] | default([]) | map('extract', hostvars) -%}
-      {%- set address = host.resilience_address | default(host.inventory_hostname) | regex_replace('^(.*:.*)$', '[\\1]') -%}
-      {%- set ready = host.application_readiness_url | default('') | regex_replace('//(localhost|127[.][0-9.]+|\\[::1\\])', '//' ~ address) -%}
+      {%- for host in resilience_layout.applications | map('extract', hostvars) -%}
+      {%- set place = resilience_layout.hosts[host.inventory_hostname].place -%}
+      {%- set ready = host.application_readiness_url | default('') | regex_replace('//(localhost|127[.][0-9.]+|\\[::1\\])', '//' ~ place) -%}
       {%- set _ = found.append({'url': host.application_users_url | default(ready, true), 'body': host.application_users_body | default({})}) -%}
       {%- endfor -%}
       {{ found | selectattr('url') | unique }}
     gateway_seconds: >-
-      {{ groups['resilience_gateways_' ~ resilience_cluster] | default([])
-         | map('extract', hostvars) | selectattr('gateway_query_wait_seconds', 'defined') | map(attribute='gateway_query_wait_seconds')
-         | map('int') | max | default(30, true) }}
+      {{ (resilience_layout.gateways or [inventory_hostname]) | map('extract', resilience_layout.hosts, ['settings', 'gateway_query_wait_seconds']) | max }}

@@ -4,12 +4,12 @@
 # store does not answer.
 - name: common | take_first_backup | Take a backup on the new timeline
   fraiseql.resilience.pgbackrest_backup:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     repo: "{{ 2 if repository_lost | default(false) else 1 }}"
     type: incr
     from_primary: true
     # A backup of a killed run may still be running, perhaps a full one. So wait as long as for a new backup.
-    wait: "{{ pgbackrest_backup_timeout | default(86400) }}"
+    wait: "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
   delegate_to: "{{ cluster.primary if repository_lost | default(false) else repository }}"
 
 - name: common | take_first_backup | Record when archiving worked again
@@ -29,16 +29,16 @@
   block:
     - name: common | take_first_backup | Read which timelines the repositories can restore
       fraiseql.resilience.recovery_window_info:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
       register: restorable
 
     - name: common | take_first_backup | Take a full backup in repository 2
       fraiseql.resilience.pgbackrest_backup:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         repo: 2
         type: full
         from_primary: true
-        wait: "{{ pgbackrest_backup_timeout | default(86400) }}"
+        wait: "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
       when:
         - 2 in restorable.timelines | map(attribute='repo')
         - cluster.timeline not in restorable.windows | selectattr('repo', '==', 2) | rejectattr('ends_in_gap') | map(attribute='timeline')

@@ -35,14 +35,8 @@
     knows: "{{ observer_knows.content | b64decode | from_json }}"
     # The observer only knows the login that its probe uses.
     other_gateways: >-
-      {%- set found = [] -%}
-      {%- for host in groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort -%}
-      {%- set address = hostvars[host].resilience_address | default(host) -%}
-      {%- if address != knows.gateway.host -%}
-      {%- set _ = found.append({'name': 'gateway ' ~ host, 'address': address, 'port': hostvars[host].gateway_port | default(6432)}) -%}
-      {%- endif -%}
-      {%- endfor -%}
-      {{ found }}
+      {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.gateways, name='gateway {name}', address='address', port='gateway_port')
+         | rejectattr('address', '==', knows.gateway.host) }}
   register: application_sessions
   # These are the exit codes of psql (error, failed connection, failed statement) and of timeout.
   failed_when: application_sessions.rc not in [0, 1, 2, 3, 124]

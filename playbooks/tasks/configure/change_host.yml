@@ -1,5 +1,5 @@
 ---
-# Included on each host in turn. Needs: token, deadline, observer, restarts. Sets: configure_refused, the reason, if the change is not
+# Included on each host in turn. Needs: token, deadline, trial, observer, restarts. Sets: configure_refused, the reason, if the change is not
 # proven good here.
 - name: configure | change_host | Change the host's configuration and test it
   block:
@@ -24,9 +24,7 @@
         state: checked
         token: "{{ token }}"
         deadline: "{{ deadline }}"
-      loop: >-
-        {{ groups['resilience_configured_' ~ resilience_cluster] | map('extract', hostvars) | selectattr('configure_checked', 'defined')
-           | map(attribute='inventory_hostname') }}
+      loop: "{{ trial.tried }}"
       delegate_to: "{{ item }}"
 
     - name: configure | change_host | Write the host's new configuration

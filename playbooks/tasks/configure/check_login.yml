@@ -7,22 +7,18 @@
     gateways: "{{ way.to }}"
     login: "{{ resilience_client_login }}"
     timeout: "{{ resilience_client_timeout | default(omit, true) }}"
-  delegate_to: "{{ way.from }}"
-  loop: "{{ [{'from': observer, 'to': resilience_client_gateways | default([], true)}] + to_member }}"
+  delegate_to: "{{ way.sender }}"
+  loop: "{{ [{'sender': observer, 'to': resilience_client_gateways | default([], true)}] + to_member }}"
   loop_control:
     loop_var: way
-    label: "from {{ way.from }}"
+    label: "from {{ way.sender }}"
   vars:
     member:
       name: "{{ inventory_hostname }}"
-      host: "{{ resilience_address | default(inventory_hostname) }}"
-      port: "{{ resilience_postgresql_port | default(5432) }}"
-    to_member: >-
-      {%- set found = [] -%}
-      {%- for gateway in groups['resilience_gateways_' ~ resilience_cluster] | default([]) if 'postgresql' in configure_roles -%}
-      {%- set _ = found.append({'from': gateway, 'to': [member]}) -%}
-      {%- endfor -%}
-      {{ found }}
+      host: "{{ resilience_host.address }}"
+      port: "{{ resilience_host.settings.resilience_postgresql_port }}"
+    to_member: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.gateways if 'postgresql' in configure_roles
+      else [], sender='name') | map('combine', {'to': [member]}) }}"
   register: configure_logins
 
 - name: configure | check_login | Check that the application's role can log in

@@ -1,5 +1,6 @@
 ---
-# Included on each host. Sets: configure_roles, the roles that write the host's configuration, in their order; configure_missing, the roles
+# Included on each host. May have: among, if only these roles can differ.
+# Sets: configure_roles, the roles that write the host's configuration, in their order; configure_missing, the roles
 # that the playbook site must set up first.
 - name: configure | choose_roles | Read which roles are not set up on the host
   fraiseql.resilience.shell_info:
@@ -20,25 +21,11 @@
     cacheable: true
     resilience_differs: false
     resilience_revised: []
-    configure_roles: "{{ wanted | split | reject('in', configure_absent.stdout_lines) }}"
-    configure_missing: "{{ wanted | split | select('in', configure_absent.stdout_lines) }}"
+    configure_roles: "{{ wanted | reject('in', configure_absent.stdout_lines) }}"
+    configure_missing: "{{ wanted | select('in', configure_absent.stdout_lines) }}"
   vars:
-    is_member: "{{ resilience_members_group | default('members') in group_names }}"
-    is_repository: "{{ resilience_repositories_group | default('repositories') in group_names }}"
-    is_gateway: "{{ resilience_gateways_group | default('gateways') in group_names }}"
-    is_observer: "{{ resilience_observers_group | default('observers') in group_names }}"
-    runs_etcd: "{{ resilience_etcd_group | default('etcd') in group_names }}"
-    runs_application: "{{ resilience_applications_group | default('applications') in group_names }}"
-    monitored: "{{ resilience_monitoring | default(false) | bool }}"
-    wanted: >-
-      {{ 'postgresql' if is_member else '' }}
-      {{ 'pgbackrest' if is_member or is_repository else '' }}
-      {{ ('patroni' if resilience_ha_engine | default('manual') == 'patroni' else 'replication') if is_member else '' }}
-      {{ 'gateway' if is_gateway else '' }}
-      {{ 'health' if is_member or is_gateway or is_observer or runs_application else '' }}
-      {{ 'responder' if monitored and (is_observer or is_repository) and responder_port | default(8010) | int > 0 else '' }}
-      {{ 'monitoring' if monitored and (is_member or is_repository or is_gateway or is_observer or runs_etcd) else '' }}
-      {{ 'application' if runs_application else '' }}
+    # Only the playbook site changes the other roles.
+    wanted: "{{ among | default(resilience_host.roles) | reject('in', ['etcd', 'observer', 'backup', 'verification']) }}"
 
 - name: configure | choose_roles | Show roles that only the playbook site sets up
   ansible.builtin.debug:

@@ -1,24 +1,19 @@
 ---
-# Included on all hosts of the plan at once. Needs: token, deadline, refused. Sets: configure_check, for the evidence.
+# Included on all hosts of the plan at once. Needs: token, deadline, trial. Sets: configure_check, for the evidence.
 #
 # A host may have returned its old files in the meantime, or not answer any more. So every host is asked first, and all of them
-# confirm only if none is in refused.
+# confirm only if none has refused.
 
 # Prometheus finds an exporter with a new port only after both hosts have changed.
 - name: configure | keep_or_undo | Check that monitoring works with the new configuration
-  when: refused | length == 0 and 'monitoring' in configure_roles and monitoring_changes | length > 0
-  vars:
-    monitoring_changes: >-
-      {{ ansible_play_hosts | map('extract', hostvars) | map(attribute='configure_checked.changed_files', default=[]) | flatten
-         | select('search', 'prometheus') }}
+  when: trial.refused | length == 0 and 'monitoring' in configure_roles and trial.changed_files | select('search', 'prometheus') | length > 0
   block:
     - name: configure | keep_or_undo | Wait until Prometheus has scraped every target
       ansible.builtin.include_role:
         name: fraiseql.resilience.monitoring
         tasks_from: check.yml
       vars:
-        __monitoring_excused: >-
-          {{ ansible_play_hosts | map('extract', hostvars) | selectattr('configure_missing') | map(attribute='inventory_hostname') }}
+        __monitoring_excused: "{{ trial.incomplete }}"
   rescue:
     - name: configure | keep_or_undo | Store in a variable which targets do not answer
       ansible.builtin.set_fact:
@@ -27,7 +22,7 @@
              | rejectattr('health', '==', 'up') | map(attribute='scrapeUrl') | join(', ') | default('any target', true) }}
 
 - name: configure | keep_or_undo | Check whether every host still uses its new configuration
-  when: refused | length == 0 and configure_armed is defined
+  when: trial.refused | length == 0 and configure_armed is defined
   block:
     - name: configure | keep_or_undo | Check that the services use the new configuration
       fraiseql.resilience.configuration:
@@ -45,13 +40,13 @@
     state: confirmed
     token: "{{ token }}"
   register: configure_kept
-  when: refused | length == 0 and configure_armed is defined
+  when: trial.refused | length == 0 and configure_armed is defined
 
 - name: configure | keep_or_undo | Restore the old configuration on every host
   fraiseql.resilience.configuration:
     state: returned
     token: "{{ token }}"
-  when: refused | length > 0 and configure_armed is defined
+  when: trial.refused | length > 0 and configure_armed is defined
 
 # The member that changed the settings in etcd restores them. If this member does not answer, another member restores them now. The lost
 # member then does not change them when it starts again.
@@ -60,27 +55,12 @@
     state: configured
     config: "{{ hostvars[item].__patroni_shared_change.previous | combine({'fraiseql_resilience_trial': none}) }}"
   loop: >-
-    {{ lost | map('extract', hostvars) | selectattr('__patroni_shared_change', 'defined') | selectattr('__patroni_shared_change.changed')
+    {{ trial.lost | map('extract', hostvars) | selectattr('__patroni_shared_change', 'defined') | selectattr('__patroni_shared_change.changed')
        | map(attribute='inventory_hostname') }}
   when: >-
-    refused | length > 0 and 'patroni' in configure_roles
-    and inventory_hostname == groups['resilience_members_' ~ resilience_cluster] | select('in', ansible_play_hosts) | first | default('')
+    trial.refused | length > 0 and 'patroni' in configure_roles
+    and inventory_hostname == resilience_layout.members | select('in', ansible_play_hosts) | first | default('')
 
 - name: configure | keep_or_undo | Store the result of the configuration change in a variable
   ansible.builtin.set_fact:
-    configure_check:
-      name: "configuration_of_{{ inventory_hostname }}"
-      verdict: "{{ 'failed' if refused else 'passed' }}"
-      reason: >-
-        {{ 'The new configuration stays on ' ~ kept | join(', ') ~ ', but ' ~ lost | join(', ')
-           ~ ' did not confirm it, and may undo it. Run this playbook again' if refused and kept
-           else 'The hosts have their old configuration, because the change failed on ' ~ refused | join('; ') ~ way_out if refused
-           else inventory_hostname ~ (' uses its new configuration: ' ~ configure_held.changed_files | join(', ')
-           if configure_held.changed_files | default([]) else ' had nothing to change') }}
-  vars:
-    kept: >-
-      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('configure_kept.changed_files', 'defined')
-         | map(attribute='inventory_hostname') }}
-    way_out: >-
-      {{ ' If the change is correct but needs the later steps of site, run site with -e resilience_site_trial=false'
-         if trial_playbook == 'site' else '' }}
+    configure_check: "{{ trial.checks[inventory_hostname] }}"

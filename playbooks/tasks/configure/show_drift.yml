@@ -2,14 +2,12 @@
 # Included on each host in check mode. Needs: observer. Names what the alerts FileChanged and SettingUnused report, from the same checks.
 - name: configure | show_drift | Read the host's check results from its health agent
   ansible.builtin.uri:
-    url: "http://{{ address | regex_replace('^(.*:.*)$', '[\\1]') }}:{{ health_port | default(8008) }}/healthz"
+    url: "{{ resilience_host.agent }}/healthz"
     # Without an answer, the status is -1. The plan is useful without the agent, too.
     status_code: [200, 503, -1]
     return_content: true
     timeout: 5
     use_proxy: false
-  vars:
-    address: "{{ resilience_address | default(inventory_hostname) }}"
   delegate_to: "{{ observer }}"
   check_mode: false
   register: configure_agent

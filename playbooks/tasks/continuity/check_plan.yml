@@ -33,8 +33,8 @@
   delegate_to: "{{ repository }}"
   ignore_unreachable: true
   vars:
-    repository: "{{ groups['resilience_repositories_' ~ resilience_cluster] | first }}"
-    stanza: "{{ hostvars[repository].resilience_stanza | default(resilience_cluster) }}"
+    repository: "{{ resilience_layout.repository_host }}"
+    stanza: "{{ resilience_layout.stanza }}"
   block:
     - name: continuity | check_plan | Read the age of the newest WAL
       fraiseql.resilience.recovery_window_info:

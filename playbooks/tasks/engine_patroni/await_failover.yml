@@ -28,7 +28,7 @@
     # Patroni refuses to promote a member with the tag nofailover, also by hand.
     elsewhere: >-
       if another member of the old primary's region still runs, run this command again without resilience_lost_region. Otherwise, log in to a member
-      of another region, set nofailover to false in {{ config }}, and run systemctl reload {{ resilience_patroni_unit | default('patroni.service') }},
+      of another region, set nofailover to false in {{ config }}, and run systemctl reload {{ resilience_host.settings.resilience_patroni_unit }},
       then patronictl --config-file {{ config }} failover. Rows that this member lacks are lost
 
 - name: engine_patroni | await_failover | Check that Patroni's leader does not only refuse the observer's login

@@ -21,7 +21,7 @@
 
 - name: engine_patroni | rejoin_member | Start Patroni on the member
   ansible.builtin.systemd_service:
-    name: "{{ resilience_patroni_unit | default('patroni.service') }}"
+    name: "{{ resilience_host.settings.resilience_patroni_unit }}"
     enabled: true
     state: started
   when: not new_host

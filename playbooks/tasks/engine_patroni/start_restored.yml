@@ -5,7 +5,7 @@
   fraiseql.resilience.patroni:
     state: forgotten
     # The lease of the old primary expires by itself, because that primary was stopped during a pause.
-    timeout: "{{ patroni_ttl_seconds | default(20) | int + 40 }}"
+    timeout: "{{ resilience_host.settings.patroni_ttl_seconds + 40 }}"
 
 - name: engine_patroni | start_restored | Allow Patroni to start on the member
   fraiseql.resilience.fencing:

@@ -4,7 +4,7 @@
 # A repeated alert is the same alert for Alertmanager. It ends by itself when it is not repeated.
 - name: incident | call_for_help | Send the alert IncidentNeedsHelp to Alertmanager
   ansible.builtin.uri:
-    url: "https://{{ address }}:{{ monitoring_alertmanager_port | default(9093) }}/api/v2/alerts"
+    url: "https://{{ address }}:{{ resilience_host.settings.monitoring_alertmanager_port }}/api/v2/alerts"
     method: POST
     body_format: json
     body:
@@ -20,5 +20,5 @@
   register: called
   changed_when: true
   vars:
-    address: "{{ resilience_address | default(inventory_hostname) | regex_replace('^(.*:.*)$', '[\\1]') }}"
-    tls: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}"
+    address: "{{ resilience_host.place }}"
+    tls: "{{ resilience_host.tls.directory }}"

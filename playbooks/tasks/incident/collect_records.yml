@@ -11,10 +11,10 @@
         var: record.msg
 
 - name: incident | collect_records | Ask the observer's monitoring or report the error
-  when: resilience_monitoring | default(false) | bool
+  when: resilience_layout.monitoring
   vars:
-    address: "{{ resilience_address | default(inventory_hostname) | regex_replace('^(.*:.*)$', '[\\1]') }}"
-    tls: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}"
+    address: "{{ resilience_host.place }}"
+    tls: "{{ resilience_host.tls.directory }}"
     fired_alerts: ALERTS{alertstate="firing",severity!="none"}
   module_defaults:
     ansible.builtin.uri:
@@ -26,7 +26,7 @@
     - name: incident | collect_records | Read from Prometheus which alerts fired
       ansible.builtin.uri:
         url: >-
-          https://{{ address }}:{{ monitoring_prometheus_port | default(9090) }}/api/v1/query_range?query={{ fired_alerts | urlencode
+          https://{{ address }}:{{ resilience_host.settings.monitoring_prometheus_port }}/api/v1/query_range?query={{ fired_alerts | urlencode
           }}&start={{ period.begin }}&end={{ period.end }}&step={{ period.step }}
       register: fired
       # Ansible skips this module in check mode, even if it only reads.
@@ -34,7 +34,7 @@
 
     - name: incident | collect_records | Read from Alertmanager who acknowledged alerts
       ansible.builtin.uri:
-        url: "https://{{ address }}:{{ monitoring_alertmanager_port | default(9093) }}/api/v2/silences"
+        url: "https://{{ address }}:{{ resilience_host.settings.monitoring_alertmanager_port }}/api/v2/silences"
       register: silenced
       check_mode: false
   rescue:

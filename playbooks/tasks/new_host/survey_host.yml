@@ -3,5 +3,9 @@
 - name: new_host | survey_host | Check that the setup replaces no files of other software
   ansible.builtin.include_role:
     name: fraiseql.resilience.cluster
-    tasks_from: survey.yml
+    tasks_from: "{{ step }}"
+  # The paths depend on the version of PostgreSQL, which only the facts may tell.
+  loop: [describe.yml, survey.yml]
+  loop_control:
+    loop_var: step
   when: new_host

@@ -14,9 +14,9 @@
     state: read
     saved: "{{ on_members.results | map(attribute='set_aside') | flatten }}"
   # Ansible evaluates this host even if it skips the task.
-  delegate_to: &repository "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
+  delegate_to: &repository "{{ resilience_layout.repository_host or inventory_hostname }}"
   register: only_received
-  when: cluster.engine == 'manual' and groups['resilience_repositories_' ~ resilience_cluster] | default([]) | difference(history_unasked) | length > 0
+  when: cluster.engine == 'manual' and resilience_layout.repository_hosts | difference(history_unasked) | length > 0
 
 - name: rejoin | count_rows | Judge the rows that were set aside
   ansible.builtin.set_fact:

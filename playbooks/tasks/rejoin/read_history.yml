@@ -13,7 +13,7 @@
   delegate_to: "{{ item }}"
   loop: >-
     {{ cluster.members | rejectattr('name', '==', cluster.primary) | selectattr('receiving_from', 'none') | map(attribute='name')
-       | union(groups['resilience_repositories_' ~ resilience_cluster] | default([])) | sort }}
+       | union(resilience_layout.repository_hosts) | sort }}
   ignore_unreachable: true
   register: histories
 

@@ -2,7 +2,7 @@
 # Included on the observer after a rejoin. Needs: cluster, history_unasked. Registers: repositories, cluster, repaired.
 - name: rejoin | repair_repositories | Copy missing WAL to an object store that a restore has left out
   fraiseql.resilience.pgbackrest_repository:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     repo: 2
     state: present
     refill_from: 1
@@ -11,14 +11,14 @@
   loop: &running >-
     {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
        | map(attribute='name') | list) }}
-  when: hostvars[item].pgbackrest_s3_endpoint | default('') | length > 0
+  when: 2 in resilience_layout.repos
 
 - name: rejoin | repair_repositories | Copy missing WAL to the returned repository
   fraiseql.resilience.pgbackrest_repository:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     repo: 1
     state: present
-    refill_from: "{{ 2 if hostvars[item].pgbackrest_s3_endpoint | default('') != '' else omit }}"
+    refill_from: "{{ 2 if 2 in resilience_layout.repos else omit }}"
   # Run this on all members, because an earlier run may have changed another member than today's primary. Ansible evaluates this host even
   # if it skips the task.
   delegate_to: "{{ item | default(inventory_hostname) }}"
@@ -31,7 +31,7 @@
     counted: [receiver_away, no_primary]
   vars: &compared
     # A host that did not answer before may have a newer history.
-    compared: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([]) | difference(history_unasked) | length > 0 }}"
+    compared: "{{ resilience_layout.repository_hosts | difference(history_unasked) | length > 0 }}"
   register: cluster
   when: not ansible_check_mode
 
@@ -39,7 +39,7 @@
 - name: rejoin | repair_repositories | Repair pg_receivewal if it does not stream
   fraiseql.resilience.received_wal:
     state: repaired
-  delegate_to: "{{ groups['resilience_repositories_' ~ resilience_cluster] | default([inventory_hostname]) | first }}"
+  delegate_to: "{{ resilience_layout.repository_host or inventory_hostname }}"
   # If the repository host is lost, the next run repairs pg_receivewal.
   ignore_unreachable: true
   register: repaired

@@ -18,6 +18,6 @@
 
 - name: restore | archive_wal | Archive the WAL without repositories that do not answer
   fraiseql.resilience.pgbackrest_repository:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     state: bypassed
   delegate_to: "{{ cluster.primary }}"

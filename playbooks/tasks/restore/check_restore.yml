@@ -65,7 +65,7 @@
 - name: restore | check_restore | Check that the restore loses nothing that its plan does not name
   fraiseql.resilience.restore_promise_info:
     # With the protection async, the inventory has accepted the loss of commits that waited for no standby.
-    cluster: "{{ cluster | combine({'unconfirmed': none} if hostvars[restore.member].resilience_protection | default('') == 'async' else {}) }}"
+    cluster: "{{ cluster | combine({'unconfirmed': none} if resilience_layout.hosts[restore.member].settings.resilience_protection == 'async' else {}) }}"
     restore: "{{ restore }}"
     window: "{{ window | default({}) }}"
     received: "{{ receivable }}"

@@ -3,7 +3,7 @@
 # will read the repositories. One repository with the target is enough. Registers: window.
 - name: restore | check_target | Check that the recovery window includes the restore target
   fraiseql.resilience.recovery_window_info:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     target:
       type: "{{ restore.type }}"
       value: "{{ restore.target }}"

@@ -16,7 +16,7 @@
             echo restored
           fi
       vars:
-        patroni: "{{ hostvars[item].resilience_patroni_unit | default('patroni.service') }}"
+        patroni: "{{ resilience_layout.hosts[item].settings.resilience_patroni_unit }}"
         server: &server $(grep -Eom1 "postgresql@[[:alnum:]_.-]+" /etc/fraiseql-resilience/member.json)
       delegate_to: "{{ item }}"
       loop: "{{ [cluster.primary] if cluster.primary else cluster.members | selectattr('ssh_answers') | map(attribute='name') }}"

@@ -11,7 +11,7 @@
       true
   delegate_to: "{{ item.name }}"
   loop: >-
-    {{ cluster.members | selectattr('name', 'in', groups['resilience_members_' ~ resilience_cluster]) | selectattr('ssh_answers')
+    {{ cluster.members | selectattr('name', 'in', resilience_layout.members) | selectattr('ssh_answers')
        | rejectattr('region', '==', resilience_lost_region | default('')) }}
   loop_control:
     label: "{{ item.name }}"

@@ -2,13 +2,13 @@
 # Included on the observer once the restored member is primary, if the repository host is new. Needs: restore, repository.
 - name: restore | start_repository | Create the stanza in repository 1
   fraiseql.resilience.pgbackrest_stanza:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     check: false
   delegate_to: "{{ repository }}"
 
 - name: restore | start_repository | Let the members archive to repository 1
   fraiseql.resilience.pgbackrest_repository:
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     repo: 1
     state: present
     refill: "{{ item == restore.member }}"

@@ -51,7 +51,7 @@
     before: "{{ asked_mistake }}"
     since: "{{ resilience_restore_since | default(omit, true) }}"
     present: "{{ present }}"
-    stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+    stanza: "{{ resilience_layout.stanza }}"
     repo: "{{ window.target.repo }}"
     timeline: "{{ window.target.timeline }}"
     directory: "{{ resilience_verify_directory | default(omit) }}"
@@ -95,7 +95,7 @@
         present: "{{ present }}"
         # The search has seen the table in the WAL.
         existed: "{{ asked_time | length == 0 or resilience_table_existed | default(false) }}"
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         repo: "{{ window.target.repo }}"
         set: "{{ window.target.set }}"
         timeline: "{{ window.target.timeline }}"
@@ -123,7 +123,7 @@
       fraiseql.resilience.restored_table:
         state: removed
         table: "{{ resilience_table }}"
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         through: "{{ through }}"
         passphrase: "{{ table_passphrase }}"
       delegate_to: "{{ resilience_verify_host | default(repository) }}"

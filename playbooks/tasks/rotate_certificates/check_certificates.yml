@@ -8,18 +8,15 @@
     ca: "{{ directory }}/ca.crt"
     address: "{{ address }}"
     min_days: "{{ good_for_days | default(0) }}"
-    served: >-
-      {{ ([{'port': resilience_postgresql_port | default(5432), 'protocol': 'postgres'}] if member else [])
-         + ([{'port': patroni_rest_port | default(8009), 'protocol': 'tls'}] if member and patroni else [])
-         + ([{'port': pgbackrest_port | default(8432), 'protocol': 'tls'}]
-            if member or 'resilience_repositories_' ~ resilience_cluster in group_names else [])
-         + ([{'port': gateway_port | default(6432), 'protocol': 'postgres'}]
-            if 'resilience_gateways_' ~ resilience_cluster in group_names else [])
-         + ([{'port': etcd_client_port | default(2379), 'protocol': 'tls'}]
-            if patroni and resilience_etcd_group | default('etcd') in group_names else []) }}
+    served: "{{ resilience_host.roles | select('in', services) | reject('in', not_ours) | map('extract', services) }}"
   vars:
-    patroni: "{{ resilience_ha_engine | default('manual') == 'patroni' and not resilience_patroni_config | default('') }}"
-    member: "{{ 'resilience_members_' ~ resilience_cluster in group_names }}"
+    services:
+      postgresql: {port: "{{ resilience_host.settings.resilience_postgresql_port }}", protocol: postgres}
+      patroni: {port: "{{ resilience_host.settings.patroni_rest_port }}", protocol: tls}
+      pgbackrest: {port: "{{ resilience_host.settings.pgbackrest_port }}", protocol: tls}
+      gateway: {port: "{{ resilience_host.settings.gateway_port }}", protocol: postgres}
+      etcd: {port: "{{ resilience_host.settings.etcd_client_port }}", protocol: tls}
+    not_ours: "{{ ['patroni', 'etcd'] if resilience_host.settings.resilience_patroni_config else [] }}"
   register: shown
   until: shown.verdict | default('unknown') == 'passed'
   retries: "{{ looks_again | default(10) }}"

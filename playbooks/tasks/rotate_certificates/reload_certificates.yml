@@ -7,7 +7,7 @@
       for unit in pgbackrest.service pgbouncer.service patroni.service; do
         if systemctl is-active --quiet "$unit"; then systemctl reload "$unit" || exit 1; fi
       done
-      {% if resilience_monitoring | default(false) | bool %}
+      {% if resilience_layout.monitoring %}
       # HAProxy uses the certificate for its metrics. After a reload, its old process runs no more health checks.
       if systemctl is-active --quiet haproxy.service; then
         systemctl reload haproxy.service && /usr/local/lib/fraiseql-resilience/hold_clients.py --reconnect || exit 1
@@ -18,7 +18,7 @@
       fi
       {% endif %}
       test -e /etc/fraiseql-resilience/member.json || exit 0
-      cd / && runuser --user=postgres -- timeout 10 psql --no-psqlrc --port={{ resilience_postgresql_port | default(5432) }} \
+      cd / && runuser --user=postgres -- timeout 10 psql --no-psqlrc --port={{ resilience_host.settings.resilience_postgresql_port }} \
         --dbname='dbname=postgres options=-csearch_path=pg_catalog' --command='SELECT pg_reload_conf()'
   changed_when: true
 
@@ -27,6 +27,4 @@
     name: etcd.service
     state: restarted
   throttle: 1
-  when: >-
-    resilience_ha_engine | default('manual') == 'patroni'
-    and inventory_hostname in groups[resilience_etcd_group | default('etcd')] | default([])
+  when: "'etcd' in resilience_host.roles"

@@ -35,7 +35,7 @@
       - --dbname=dbname=postgres options=-csearch_path=pg_catalog
       - -XAtq
       - --set=ON_ERROR_STOP=1
-      - "--port={{ resilience_postgresql_port | default(5432) }}"
+      - "--port={{ resilience_host.settings.resilience_postgresql_port }}"
       - --command=SELECT DISTINCT usename FROM pg_stat_activity WHERE usename IS NOT NULL
     chdir: /
   register: member_seen

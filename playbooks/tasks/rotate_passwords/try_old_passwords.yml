@@ -7,20 +7,13 @@
   fraiseql.resilience.login_info: &earlier
     passfiles: "{{ files }}"
     servers: >-
-      {%- set found = [] -%}
-      {%- for host in groups['resilience_members_' ~ resilience_cluster] -%}
-      {%- set _ = found.append({'name': host, 'host': hostvars[host].resilience_address | default(host),
-            'port': hostvars[host].resilience_postgresql_port | default(5432)}) -%}
-      {%- endfor -%}
-      {%- for host in groups['resilience_gateways_' ~ resilience_cluster] | default([]) if inventory_hostname == observer -%}
-      {%- set _ = found.append({'name': 'gateway ' ~ host, 'host': hostvars[host].resilience_address | default(host),
-            'port': hostvars[host].gateway_port | default(6432)}) -%}
-      {%- endfor -%}
-      {{ found }}
-    ca: "{{ tls_directory | default('/etc/fraiseql-resilience/tls') }}/ca.crt"
+      {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members, name='name', host='address', port='resilience_postgresql_port')
+         + (gateways if inventory_hostname == observer else []) }}
+    ca: "{{ resilience_host.tls.directory }}/ca.crt"
   vars: &files
+    gateways: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.gateways, name='gateway {name}', host='address', port='gateway_port') }}"
     endings: >-
-      {{ ['', '_a', '_b'] | reject('==', '' | fraiseql.resilience.login_role(resilience_password_generation | default(1))) }}
+      {{ ['', '_a', '_b'] | reject('==', resilience_host.turn) }}
     files: >-
       {{ ['gateway', 'monitor', 'probe', 'replication'] | product(endings) | map('join') | map('regex_replace', '$', '.pgpass')
          | map('regex_replace', '^probe.pgpass$', 'pgpass') | map('regex_replace', '^', '/etc/fraiseql-resilience/') }}
@@ -34,7 +27,7 @@
       {{ found }}
   when: inventory_hostname == primary
 
-# PgBouncer of Debian 12 has a list of password hashes.
+# PgBouncer before 1.20 has a list of password hashes.
 - name: rotate_passwords | try_old_passwords | Remove the earlier passwords from the gateway
   ansible.builtin.include_role:
     name: fraiseql.resilience.gateway

@@ -16,7 +16,7 @@
       - --dbname=dbname=postgres options='-csearch_path=pg_catalog -cstandard_conforming_strings=on'
       - -XAtq
       - --set=ON_ERROR_STOP=1
-      - "--port={{ hostvars[member].resilience_postgresql_port | default(5432) }}"
+      - "--port={{ resilience_layout.hosts[member].settings.resilience_postgresql_port }}"
       - "--command={{ statement }}"
     chdir: /
     # The statement may contain names from the database, such as a role $HOME.

@@ -34,8 +34,8 @@
                  else '' }}
           vars:
             rebuilt: >-
-              {{ __resilience_layout | dict2items | reject('in', site_recorded.stdout | from_json | dict2items) | map(attribute='key')
-                 + ([] if site_seen.members | map(attribute='name') | sort == __resilience_members | sort else ['members']) }}
+              {{ __resilience_shape | dict2items | reject('in', site_recorded.stdout | from_json | dict2items) | map(attribute='key')
+                 + ([] if site_seen.members | map(attribute='name') | sort == resilience_layout.members | sort else ['members']) }}
   rescue:
     - name: site | check_running | Store in a variable that the observer needs a repair
       ansible.builtin.set_fact:

@@ -4,7 +4,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.replication
     tasks_from: handover_ended.yml
-  when: inventory_hostname == __resilience_adoption.primary and resilience_ha_engine | default('manual') == 'manual'
+  when: inventory_hostname == __resilience_adoption.primary and resilience_layout.engine == 'manual'
 
 - name: site | end_adoption | Free the WAL of the slots that the standbys used before
   fraiseql.resilience.adoption:

@@ -4,7 +4,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.patroni
     tasks_from: handover.yml
-  when: inventory_hostname in __resilience_adoption.members and resilience_ha_engine | default('manual') == 'patroni'
+  when: inventory_hostname in __resilience_adoption.members and resilience_layout.engine == 'patroni'
 
 - name: site | hand_over | Restart members whose settings prevent replication or backups
   ansible.builtin.include_role:
@@ -16,7 +16,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.replication
     tasks_from: handover.yml
-  when: inventory_hostname in __resilience_adoption.members and resilience_ha_engine | default('manual') == 'manual'
+  when: inventory_hostname in __resilience_adoption.members and resilience_layout.engine == 'manual'
 
 - name: site | hand_over | Create the stanza in each repository
   ansible.builtin.include_role:
@@ -24,7 +24,7 @@
     tasks_from: stanza.yml
   vars:
     __resilience_unarchived: true
-  when: inventory_hostname in groups[resilience_repositories_group | default('repositories')]
+  when: inventory_hostname in resilience_layout.repository_hosts
 
 - name: site | hand_over | Archive WAL with the collection's archive_command
   ansible.builtin.include_role:

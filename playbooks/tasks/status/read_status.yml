@@ -1,20 +1,12 @@
 ---
-# Imported on observers and repository hosts by status and fleet_status. Needs: status_hosts, the cluster's hosts by function.
+# Imported on observers and repository hosts by status and fleet_status.
 # May have: status_seconds, the timeout of the task. Registers: status_read.
 - name: status | read_status | Read the cluster's status, or report why the host cannot
   vars:
-    resilience_objectives_default: {rto_seconds: 3600, rpo_seconds: 300}
-    observes: "{{ inventory_hostname in status_hosts.observers }}"
-    stores: "{{ inventory_hostname in status_hosts.repositories }}"
-    gateways: "{{ status_hosts.gateways | sort if observes else [] }}"
-    known_gateways: >-
-      {%- set found = [] -%}
-      {%- for host in gateways -%}
-      {%- set address = hostvars[host].resilience_address | default(host) -%}
-      {%- set agent = 'http://%s:%s' | format(address | regex_replace('^(.*:.*)$', '[\\1]'), hostvars[host].health_port | default(8008)) -%}
-      {%- set _ = found.append({'name': host, 'host': address, 'port': hostvars[host].gateway_port | default(6432), 'agent': agent}) -%}
-      {%- endfor -%}
-      {{ found }}
+    observes: "{{ inventory_hostname in resilience_layout.observers }}"
+    stores: "{{ inventory_hostname in resilience_layout.repository_hosts }}"
+    gateways: "{{ resilience_layout.gateways if observes else [] }}"
+    known_gateways: "{{ resilience_layout | fraiseql.resilience.of_hosts(gateways, name='name', host='address', port='gateway_port', agent='agent') }}"
   block:
     - name: status | read_status | Read the cluster's status from this host
       fraiseql.resilience.status_info:
@@ -31,8 +23,8 @@
           {%- endfor -%}
           {{ found | unique }}
         timeout: "{{ resilience_client_timeout | default(omit) }}"
-        stanza: "{{ resilience_stanza | default(omit) }}"
-        objectives: "{{ resilience_objectives | default(resilience_objectives_default) }}"
+        stanza: "{{ resilience_layout.stanza }}"
+        objectives: "{{ resilience_layout.objectives }}"
         # A repository that hangs must not cost the answer of the observer on the same host.
         repository_within: "{{ 0.8 * status_seconds | float if status_seconds is defined else omit }}"
       register: status_read

@@ -5,7 +5,7 @@
     old_primary: "{{ plan.old_primary }}"
     token: "{{ token }}"
     # PgBouncer refuses a client that waited gateway_query_wait_seconds, so the hold ends sooner.
-    deadline: "{{ [hostvars[gateway].gateway_query_wait_seconds | default(30) | int - 5, 5] | max }}"
+    deadline: "{{ [resilience_layout.hosts[gateway].settings.gateway_query_wait_seconds - 5, 5] | max }}"
     pause_timeout: "{{ resilience_switchover_pause_seconds | default(omit, true) }}"
   delegate_to: "{{ gateway }}"
   register: hold

@@ -13,9 +13,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from ansible.module_utils.parsing.convert_bool import boolean
-
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.model import (
     LAB,
     LAB_GROUP,
@@ -36,7 +33,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import severities
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity.source import Source
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import TOP
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, library
 
 #: Returns a variable of the cluster, or None.
@@ -49,35 +45,26 @@ UNFINISHED = proof.Doubt(
 
 
 def site(cluster: str, variables: Mapping[str, t.Any], setting: Setting) -> Site:
-    """Needs the groups by function that each playbook creates first."""
-    defaults = catalogue.loaded((TOP / "roles/cluster/defaults/main.yml").read_text(encoding="utf-8"))
-
-    def value(name: str) -> t.Any:
-        return setting(name) or defaults[name]
-
-    groups = variables["groups"]
-    having = {name: groups.get(functions_rules.group_of(name, cluster), ()) for name in functions_rules.VARIABLES}
-    response = severities.levels(value(severities.VARIABLE))[SEV1].response_seconds
+    """Needs the description of the cluster, which each playbook creates first."""
+    layout, groups = variables["resilience_layout"], variables["groups"]
+    response = severities.levels(setting(severities.VARIABLE))[SEV1].response_seconds
     named = [one for one in setting("monitoring_receivers") or () if "name" in one]
     paged = [((int(one.get("step", 1)) - 1) * response, one["name"]) for one in named if SEV1 in one["severities"]]
     public = {name.lower() for name in setting("resilience_incident_public_names") or ()}
     books, _broken = library.listing(Path(setting("resilience_runbook_directory") or catalogue.RUNBOOKS))
     return Site(
         hosts={
-            host: {
-                "region": str(variables["hostvars"][host].get("resilience_region", "–")),
-                "functions": [name for name, hosts in having.items() if host in hosts],
-            }
-            for host in groups[cluster]
+            name: {"region": host["region"] or "–", "functions": [one for one in host["functions"] if one != "etcd"]}
+            for name, host in layout["hosts"].items()
         },
         internal_names=[host for host in groups["all"] if host.lower() not in public],
         lab=cluster == LAB or any(host in groups[cluster] for host in groups.get(LAB_GROUP, ())),
-        engine=value("resilience_ha_engine"),
-        protection=value("resilience_protection"),
-        monitoring=boolean(value("resilience_monitoring"), strict=False),
+        engine=layout["engine"],
+        protection=layout["hosts"][layout["members"][0]]["settings"]["resilience_protection"],
+        monitoring=layout["monitoring"],
         approvals=setting("resilience_approval_mode") in ("ssh", "awx"),
-        repositories=(1, 2) if setting("pgbackrest_s3_endpoint") else (1,),
-        retention_days=float(value("resilience_objectives").get("retention_days", 0)),
+        repositories=tuple(layout["repos"]),
+        retention_days=float(layout["objectives"]["retention_days"]),
         receivers={one["name"]: None for one in named} | {name: after for after, name in sorted(paged, reverse=True)},
         alerts=catalogue.alert_rules()[0],
         runbooks={book.id: book.title for book in books},
@@ -85,11 +72,12 @@ def site(cluster: str, variables: Mapping[str, t.Any], setting: Setting) -> Site
 
 
 def evidence(directory: Path, plan: Plan, trusted: proof.Trusted, now: float) -> tuple[list[Evidence], list[Finding]]:
-    """The trusted evidence of the cluster and of a lab, and a finding for each other folder of the cluster.
+    """The trusted evidence of the cluster and of a lab, and a finding for each cause of doubt in the cluster's others.
 
     The worst result counts, so all folders of the review interval are read, however many there are.
     """
-    found, doubts = [], []
+    found = []
+    doubts: dict[tuple[str, Verdict], dict[str, proof.Doubt]] = {}
     for cluster in dict.fromkeys((plan["cluster"], LAB)):
         for folder in _folders(directory, cluster, since(plan, now)):
             try:
@@ -102,8 +90,15 @@ def evidence(directory: Path, plan: Plan, trusted: proof.Trusted, now: float) ->
             if doubt and cluster == plan["cluster"]:
                 broken = doubt.changed or (trusted.signers and (folder / signature.SIGNATURE).exists())
                 verdict = Verdict.FAILED if broken else Verdict.UNKNOWN
-                doubts.append(Finding("evidence", "cluster", f"{folder.name} proves nothing: {doubt}", verdict))
-    return found, doubts
+                doubts.setdefault((doubt.reason, verdict), {})[folder.name] = doubt
+    return found, [_doubted(folders, verdict) for (_reason, verdict), folders in doubts.items()]
+
+
+def _doubted(folders: Mapping[str, proof.Doubt], verdict: Verdict) -> Finding:
+    """One finding for all folders with the same cause. Its next step is that of the newest folder."""
+    newest = max(folders)
+    subject = f"{newest} proves" if len(folders) == 1 else f"{len(folders)} folders, the newest {newest}, prove"
+    return Finding("evidence", "cluster", f"{subject} nothing: {folders[newest]}", verdict)
 
 
 def _folders(directory: Path, cluster: str, begin: float) -> Iterable[Path]:

@@ -39,11 +39,9 @@ _PARAMETER = re.compile(r"\$([A-Z][A-Z0-9_]*)")
 #: Text in a playbook that asks for an approval. Every operation begins with these tasks.
 _ASKS = re.compile(r"plays/begin\.yml|common/authorize\.yml|fraiseql\.resilience\.approval:")
 _VARIABLE = re.compile(r"\bresilience_[a-z0-9_]+\b")
-#: Names of checks in the variables of role health.
-_COMPONENT = re.compile(r"'(\w+)':\s*(?:\{'kind'|__health_session)")
 #: Codes of cluster problems in the code that finds them.
 _HAZARD = re.compile(r'Hazard\(\s*"(\w+)"')
-#: The state of a member, which is not one of these checks.
+#: The state of a member, which is not a check of the role health.
 _READING = "postgresql"
 
 
@@ -219,7 +217,7 @@ def alert_rules() -> tuple[set[str], set[str]]:
 
 def _components() -> frozenset[str]:
     text = (TOP / "roles" / "health" / "vars" / "main.yml").read_text(encoding="utf-8")
-    return frozenset({_READING, *_COMPONENT.findall(text)})
+    return frozenset({_READING, *(name for one in _yaml(text)["__health_defaults"] for name in one["checks"])})
 
 
 def _hazards() -> Iterator[str]:

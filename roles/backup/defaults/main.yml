@@ -10,7 +10,7 @@ backup_random_delay: 300
 # Seconds that a backup waits while another one runs. After that, its verdict is unknown.
 backup_wait: 1800
 # Seconds after which a backup is cancelled.
-backup_timeout: "{{ pgbackrest_backup_timeout | default(86400) }}"
+backup_timeout: "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
 # Whether backups are copied from a healthy standby, to spare the primary.
 backup_from_standby: true
 # Smallest plausible database size, as a factor of the median of earlier backups of the same type.
@@ -18,6 +18,6 @@ backup_size_low: 0.5
 # Largest plausible database size, as the same factor.
 backup_size_high: 3.0
 # Operating system user that runs pgBackRest.
-backup_user: "{{ pgbackrest_user | default('postgres') }}"
+backup_user: "{{ resilience_host.settings.pgbackrest_user }}"
 # Directory from which Prometheus' node exporter reads metrics.
 backup_metrics_directory: /var/lib/prometheus/node-exporter

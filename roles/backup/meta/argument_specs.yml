@@ -48,7 +48,7 @@ argument_specs:
       backup_timeout:
         description: Seconds after which a backup is cancelled.
         type: int
-        default: "{{ pgbackrest_backup_timeout | default(86400) }}"
+        default: "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
       backup_from_standby:
         description: Whether backups are copied from a healthy standby, to spare the primary.
         type: bool
@@ -64,7 +64,7 @@ argument_specs:
       backup_user:
         description: Operating system user that runs pgBackRest.
         type: str
-        default: "{{ pgbackrest_user | default('postgres') }}"
+        default: "{{ resilience_host.settings.pgbackrest_user }}"
       backup_metrics_directory:
         description: Directory from which Prometheus' node exporter reads metrics.
         type: path

@@ -1,11 +1,10 @@
 ---
 __backup_library: /usr/local/lib/fraiseql-resilience
 __backup_state: /var/lib/fraiseql-resilience
-__backup_repos: "{{ [1, 2] if pgbackrest_s3_endpoint | default('') | length > 0 else [1] }}"
 # Calendar of each timer by its name, without entries of repositories that the cluster does not have.
 __backup_timers: >-
   {%- set timers = {} -%}
-  {%- for entry in backup_schedule if entry.repo | int in __backup_repos -%}
+  {%- for entry in backup_schedule if entry.repo | int in resilience_layout.repos -%}
   {%- set _ = timers.update({entry.repo ~ '-' ~ entry.type: entry.calendar}) -%}
   {%- endfor -%}
   {{ timers }}
@@ -18,9 +17,9 @@ __backup_settings:
   from_standby: "{{ backup_from_standby | bool }}"
   trend: {low: "{{ backup_size_low | float }}", high: "{{ backup_size_high | float }}"}
   metrics: "{{ __backup_state }}/backups/{{ resilience_stanza }}"
-  monitor_user: "{{ resilience_monitor_user ~ __resilience_turn }}"
-  pgpass: "/etc/fraiseql-resilience/monitor{{ __resilience_turn }}.pgpass"
-  ca: "{{ __resilience_tls }}/ca.crt"
+  monitor_user: "{{ resilience_host.logins.monitor }}"
+  pgpass: "/etc/fraiseql-resilience/monitor{{ resilience_host.turn }}.pgpass"
+  ca: "{{ resilience_host.tls.ca }}"
 __backup_timer_files: >-
   {%- set files = [] -%}
   {%- for name, calendar in __backup_timers.items() -%}

@@ -2,8 +2,7 @@
 # Name or address at which other hosts reach this one. It is the common name of the host's certificate, and one of its alternative
 # names.
 resilience_address: "{{ inventory_hostname }}"
-# Inventory group of the hosts that run PostgreSQL. The playbook site needs another name of this and the next four
-# also on the command line (-e).
+# Inventory group of the hosts that run PostgreSQL.
 resilience_members_group: members
 # Inventory group of the repository host.
 resilience_repositories_group: repositories
@@ -37,7 +36,7 @@ resilience_cipher_generation: 1
 # Passphrases of earlier keys by their number, for example {1: ...}, while backups need them. Keep them in Ansible Vault.
 resilience_cipher_passphrases_old: {}
 # Objectives that each recovery is compared with: longest outage and longest period of lost writes in seconds, availability in
-# percent of a window in days, and how many days back a restore must reach.
+# percent of a window in days, and how many days back a restore must reach. An objective that is left out keeps its default.
 resilience_objectives:
   rto_seconds: 3600
   rpo_seconds: 300

@@ -27,43 +27,23 @@ argument_specs:
         type: str
         default: "{{ inventory_hostname }}"
       resilience_members_group:
-        description:
-          - Inventory group of the hosts that run PostgreSQL.
-          - >-
-            The playbook site needs another name also on the command line (C(-e)), because it reads the inventory's variables
-            too late.
+        description: Inventory group of the hosts that run PostgreSQL.
         type: str
         default: members
       resilience_repositories_group:
-        description:
-          - Inventory group of the repository host.
-          - >-
-            The playbook site needs another name also on the command line (C(-e)), because it reads the inventory's variables
-            too late.
+        description: Inventory group of the repository host.
         type: str
         default: repositories
       resilience_gateways_group:
-        description:
-          - Inventory group of the hosts that applications connect to.
-          - >-
-            The playbook site needs another name also on the command line (C(-e)), because it reads the inventory's variables
-            too late.
+        description: Inventory group of the hosts that applications connect to.
         type: str
         default: gateways
       resilience_applications_group:
-        description:
-          - Inventory group of the hosts that run the application.
-          - >-
-            The playbook site needs another name also on the command line (C(-e)), because it reads the inventory's variables
-            too late.
+        description: Inventory group of the hosts that run the application.
         type: str
         default: applications
       resilience_observers_group:
-        description:
-          - Inventory group of the hosts that watch the cluster as a client does.
-          - >-
-            The playbook site needs another name also on the command line (C(-e)), because it reads the inventory's variables
-            too late.
+        description: Inventory group of the hosts that watch the cluster as a client does.
         type: str
         default: observers
       resilience_etcd_group:
@@ -174,6 +154,7 @@ argument_specs:
           - C(rto_seconds) is the longest allowed outage, C(rpo_seconds) the longest allowed period of lost writes.
           - C(availability_percent) applies to C(availability_window_days) days.
           - C(retention_days) is how far back a restore must reach.
+          - An objective that is left out keeps its default.
         type: dict
         default:
           rto_seconds: 3600

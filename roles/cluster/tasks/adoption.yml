@@ -12,29 +12,26 @@
 - name: adoption | Plan the adoption of the cluster
   when: __resilience_adopt_asked or 'adopted' in __resilience_told
   vars:
-    __resilience_home: "{{ patroni_region | default(hostvars[__resilience_members | first].resilience_region, true) }}"
-    __resilience_at_home: "{{ __resilience_members | map('extract', hostvars) | selectattr('resilience_region', '==', __resilience_home) }}"
+    __resilience_home: "{{ resilience_layout.patroni_region }}"
+    __resilience_at_home: "{{ resilience_layout.members | map('extract', resilience_layout.hosts)
+      | selectattr('region', '==', __resilience_home) | map(attribute='name') }}"
   block:
     - name: adoption | Read the host's PostgreSQL and pgBackRest
       fraiseql.resilience.adoption_info:
-        member: "{{ __resilience_adoptee if inventory_hostname in __resilience_members else omit }}"
-        repository: "{{ omit if inventory_hostname in __resilience_members else __resilience_adopted_repository }}"
+        member: "{{ __resilience_adoptee if inventory_hostname in resilience_layout.members else omit }}"
+        repository: "{{ omit if inventory_hostname in resilience_layout.members else __resilience_adopted_repository }}"
         authority: "{{ __resilience_authority }}"
         certificate: "{{ lookup('ansible.builtin.file', resilience_tls_cert | default('', true), errors='ignore') | default('', true) }}"
       register: __resilience_found
       no_log: "{{ resilience_secure_logging | bool }}"
       when: inventory_hostname in __resilience_adoptees
 
-    - name: adoption | Store in a variable how many standbys confirm the member's commits
-      ansible.builtin.set_fact:
-        __resilience_confirmations: "{{ __resilience_needed | int if inventory_hostname in __resilience_members else 0 }}"
-
     - name: adoption | Store the plan of the adoption in a variable
       ansible.builtin.set_fact:
         __resilience_adoption: >-
           {{ dict(__resilience_read | zip(__resilience_read | map('extract', hostvars, ['__resilience_found', 'host'])))
              | fraiseql.resilience.adoption_plan(confirmations=dict(__resilience_read
-               | zip(__resilience_read | map('extract', hostvars, '__resilience_confirmations')))) }}
+               | zip(__resilience_read | map('extract', resilience_layout.hosts, ['quorum', 'needed'])))) }}
       vars:
         __resilience_read: "{{ __resilience_adoptees | select('in', ansible_play_hosts) }}"
       no_log: "{{ resilience_secure_logging | bool }}"
@@ -56,11 +53,11 @@
                if resilience_ha_engine == 'patroni' and not resilience_patroni_config else '' }}
           - >-
             {{ 'the cluster keeps its own etcd. Remove its hosts from the group ' ~ resilience_etcd_group
-               if resilience_patroni_config and groups[resilience_etcd_group] | default([]) | intersect(groups[resilience_cluster]) else '' }}
+               if resilience_patroni_config and resilience_layout.etcd else '' }}
           - >-
             {{ 'Patroni would promote only members in the region %s. Set patroni_region to a region with the primary and a standby'
                | format(__resilience_home) if resilience_patroni_config and __resilience_adoption.adopts and (__resilience_at_home | length < 2
-               or __resilience_adoption.primary not in __resilience_at_home | map(attribute='inventory_hostname')) else '' }}
+               or __resilience_adoption.primary not in __resilience_at_home) else '' }}
       when: inventory_hostname == __resilience_speaker
 
     # After the undo of an adoption, gateways and observers still know this cluster's members.
@@ -74,9 +71,7 @@
         next_step: give each cluster its own name, and its own gateways and observers
       vars:
         __resilience_served: "{{ __resilience_known.stdout_lines | select('match', '\"address\": ') | map('split', '\"') | map(attribute=3) | unique }}"
-        __resilience_addresses: >-
-          {{ __resilience_members + __resilience_members | map('extract', hostvars) | selectattr('resilience_address', 'defined')
-             | map(attribute='resilience_address') | list }}
+        __resilience_addresses: "{{ resilience_layout.members + resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members, '{address}') }}"
       when: __resilience_adoption.adopts
 
     - name: adoption | Show what the adoption keeps and changes
@@ -86,6 +81,6 @@
              + (['Patroni will never promote members outside patroni_region: ' ~ __resilience_remote | join(', ')] if __resilience_remote else []) }}
       vars:
         __resilience_remote: >-
-          {{ __resilience_members | difference(__resilience_at_home | map(attribute='inventory_hostname')) | sort if resilience_patroni_config else [] }}
+          {{ resilience_layout.members | difference(__resilience_at_home) | sort if resilience_patroni_config else [] }}
       register: __resilience_adoption_shown
       when: __resilience_adoption.adopts and inventory_hostname == __resilience_speaker

@@ -7,10 +7,4 @@
     kind: input
     next_step: store each secret in Ansible Vault or OpenBao, and set its variable as docs/secrets.md shows
   vars:
-    __resilience_needed: >-
-      {%- set found = [] -%}
-      {%- for name, those in __resilience_secrets.items() if those | intersect(group_names) -%}
-      {%- set _ = found.append(name) -%}
-      {%- endfor -%}
-      {{ found }}
-    __resilience_lacking: "{{ query('fraiseql.resilience.missing_secrets', *__resilience_needed) }}"
+    __resilience_lacking: "{{ query('fraiseql.resilience.missing_secrets', *resilience_host.secrets) }}"

@@ -9,9 +9,8 @@
     places: "{{ __resilience_surveying | select('in', __resilience_places) | map('extract', __resilience_places) | flatten }}"
     ports: "{{ __resilience_surveying | select('in', __resilience_ports) | map('extract', __resilience_ports) | flatten }}"
     server: "{{ __resilience_server or omit }}"
-    repository: >-
-      {{ (pgbackrest_repo1_path | default('/var/lib/pgbackrest'))
-         if 'pgbackrest' in __resilience_surveying and inventory_hostname in groups[resilience_repositories_group] | default([]) else omit }}
+    repository: "{{ resilience_host.settings.pgbackrest_repo1_path
+      if 'pgbackrest' in __resilience_surveying and 'repositories' in resilience_host.functions else omit }}"
     neighbours: "{{ resilience_neighbours }}"
     adopted: "{{ __resilience_found.host.places | default([]) if __resilience_adopting else [] }}"
   register: __resilience_survey

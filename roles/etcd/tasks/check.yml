@@ -1,10 +1,10 @@
 ---
 - name: check | Wait until etcd has a quorum
   ansible.builtin.uri:
-    url: "https://{{ __etcd_address }}:{{ etcd_client_port }}/health"
-    ca_path: "{{ __resilience_tls }}/ca.crt"
-    client_cert: "{{ __resilience_tls }}/host.crt"
-    client_key: "{{ __resilience_tls }}/host.key"
+    url: "https://{{ resilience_host.place }}:{{ etcd_client_port }}/health"
+    ca_path: "{{ resilience_host.tls.ca }}"
+    client_cert: "{{ resilience_host.tls.cert }}"
+    client_key: "{{ resilience_host.tls.key }}"
     timeout: 5
     use_proxy: false
   register: __etcd_health

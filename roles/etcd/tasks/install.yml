@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [etcd-server, etcd-client]
+    resilience_packages: "{{ resilience_host.packages.etcd }}"
 
 - name: install | Install the host's certificate and let etcd read it
   ansible.builtin.include_role:

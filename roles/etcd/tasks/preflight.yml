@@ -1,8 +1,8 @@
 ---
 - name: preflight | Check that the cluster has the hosts that etcd needs
   fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem('etcd') | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('etcd') }}"
+    that: resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'etcd') | length == 0
+    message: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'etcd') }}"
     kind: input
 
 - name: preflight | Check that etcd's election timeout is at least 5 heartbeats

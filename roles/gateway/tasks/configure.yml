@@ -1,4 +1,9 @@
 ---
+- name: configure | Read PgBouncer's version
+  fraiseql.resilience.shell_info:
+    cmd: pgbouncer --version 2>/dev/null | sed -n 's/^PgBouncer //p'
+  register: __gateway_pgbouncer
+
 - name: configure | Install the program that pauses clients at the gateway
   fraiseql.resilience.files:
     files:
@@ -15,10 +20,10 @@
 - name: configure | Write the passwords with which the gateway logs in
   fraiseql.resilience.files:
     files:
-      - dest: "/etc/fraiseql-resilience/gateway{{ __resilience_turn }}.pgpass"
+      - dest: "/etc/fraiseql-resilience/gateway{{ resilience_host.turn }}.pgpass"
         content: |
           {{ __resilience_monitor_pgpass }}
-          *:*:*:resilience_lookup{{ __resilience_turn }}:{{ __resilience_lookup_password | ansible.builtin.regex_replace('([:\\])', '\\\1') }}
+          *:*:*:{{ resilience_host.logins.lookup }}:{{ __resilience_lookup_password | ansible.builtin.regex_replace('([:\\])', '\\\1') }}
         mode: "0600"
   no_log: "{{ resilience_secure_logging | bool }}"
 

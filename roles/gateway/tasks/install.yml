@@ -4,13 +4,13 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [haproxy, pgbouncer, python3, python3-psycopg]
+    resilience_packages: "{{ resilience_host.packages.gateway }}"
 
 - name: install | Allow PgBouncer to read the host's TLS key
   ansible.builtin.user:
     name: postgres
-    groups: ["{{ __resilience_tls_group }}"]
+    groups: ["{{ resilience_host.tls.group }}"]
     append: true
   notify: Restart PgBouncer
   # In check mode, the group may not exist yet.
-  when: not (ansible_check_mode and __tls_there.stdout_lines | select('match', __resilience_tls_group ~ ':') | length == 0)
+  when: not (ansible_check_mode and __tls_there.stdout_lines | select('match', resilience_host.tls.group ~ ':') | length == 0)

@@ -1,8 +1,8 @@
 ---
 - name: preflight | Check that the cluster has the hosts that the gateway needs
   fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem('gateway') | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('gateway') }}"
+    that: resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'gateway') | length == 0
+    message: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'gateway') }}"
     kind: input
 
 - name: preflight | Check that the gateway detects a lost primary soon enough

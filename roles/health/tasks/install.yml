@@ -4,13 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages:
-      - python3
-      - python3-httptools
-      - python3-prometheus-client
-      - python3-psycopg
-      - python3-uvicorn
-      - python3-uvloop
+    resilience_packages: "{{ resilience_host.packages.health }}"
 
 # On members and gateways, the packages of PostgreSQL and PgBouncer create the user. Exit code 9 means that the user exists.
 - name: install | Create the Linux user of the health agent

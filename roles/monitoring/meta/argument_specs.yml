@@ -20,7 +20,7 @@ argument_specs:
         options:
           kind:
             description:
-              - Kind of the receiver. V(teams) needs Alertmanager 0.28, so an observer with Debian 13.
+              - Kind of the receiver. V(teams) needs Alertmanager 0.28 or later.
               - V(ntfy) is a topic of an ntfy server. Its messages can have a button that acknowledges the alert (O(responder_phone_url)).
             type: str
             required: true

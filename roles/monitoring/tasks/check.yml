@@ -1,10 +1,10 @@
 ---
 - name: check | Wait until Prometheus has scraped every target
   ansible.builtin.uri:
-    url: "https://{{ __resilience_place }}:{{ monitoring_prometheus_port }}/api/v1/targets?state=active"
-    ca_path: "{{ __monitoring_tls }}/ca.crt"
-    client_cert: "{{ __monitoring_tls }}/host.crt"
-    client_key: "{{ __monitoring_tls }}/host.key"
+    url: "https://{{ resilience_host.place }}:{{ monitoring_prometheus_port }}/api/v1/targets?state=active"
+    ca_path: "{{ resilience_host.tls.ca }}"
+    client_cert: "{{ resilience_host.tls.cert }}"
+    client_key: "{{ resilience_host.tls.key }}"
     timeout: 5
   register: __monitoring_silent
   # Until Prometheus has scraped a target, its health is unknown.

@@ -1,4 +1,10 @@
 ---
+- name: configure | Read the version of the PostgreSQL exporter
+  fraiseql.resilience.shell_info:
+    cmd: prometheus-postgres-exporter --version 2>&1 | sed -n '1s/.* version \([0-9.]*\).*/\1/p'
+  register: __monitoring_exporter
+  when: "'prometheus-postgres-exporter' in __monitoring_units"
+
 - name: configure | Check and write the configuration of the monitoring programs
   block:
     - name: configure | Write the configuration of the monitoring programs

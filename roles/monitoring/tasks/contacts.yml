@@ -17,16 +17,16 @@
     contacts: >-
       {%- set found, names = [], monitoring_receivers | map(attribute='name', default='') | list -%}
       {%- for person, receiver in __monitoring_contacts.items() -%}
-      {%- set trial = __monitoring_trials[names.index(receiver) + 1] -%}
+      {%- set trial = __monitoring_alertmanager.trials[names.index(receiver) + 1] -%}
       {%- set _ = found.append({'name': person, 'severity': trial.severity, 'part': trial.part, 'config': trial.config}) -%}
       {%- endfor -%}
       {{ found }}
     cluster: "{{ resilience_cluster }}"
     seconds: "{{ resilience_exercise_seconds | default(omit) }}"
-    url: "https://{{ __resilience_place }}:{{ monitoring_alertmanager_port }}"
-    ca: "{{ __monitoring_tls }}/ca.crt"
-    cert: "{{ __monitoring_tls }}/host.crt"
-    key: "{{ __monitoring_tls }}/host.key"
+    url: "https://{{ resilience_host.place }}:{{ monitoring_alertmanager_port }}"
+    ca: "{{ resilience_host.tls.ca }}"
+    cert: "{{ resilience_host.tls.cert }}"
+    key: "{{ resilience_host.tls.key }}"
   register: resilience_contacted # noqa: var-naming[no-role-prefix]
   vars:
     # As in receivers.yml.

@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: "{{ __monitoring_units }}"
+    resilience_packages: "{{ resilience_host.packages.monitoring }}"
 
 - name: install | Install the host's certificate and let the monitoring programs read it
   ansible.builtin.include_role:

@@ -1,8 +1,6 @@
 ---
 # TLS between the probe and the gateway (libpq's sslmode). verify-full also verifies the gateway's name.
 observer_gateway_sslmode: verify-full
-# TCP port of the gateway for the probe.
-observer_gateway_port: "{{ hostvars[__observer_gateway].gateway_port | default(6432) }}"
 # TCP port of SSH at a member's resilience_address, to distinguish a lost host from a stopped PostgreSQL. 0 means its ansible_port. 22
 # is tried in any case.
 observer_ssh_port: 0

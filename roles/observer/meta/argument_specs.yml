@@ -15,10 +15,6 @@ argument_specs:
         type: str
         choices: [disable, require, verify-ca, verify-full]
         default: verify-full
-      observer_gateway_port:
-        description: TCP port of the gateway for the probe.
-        type: int
-        default: "{{ hostvars[__observer_gateway].gateway_port | default(6432) }}"
       observer_ssh_port:
         description: >-
           TCP port of SSH at a member's C(resilience_address), to distinguish a lost host from a stopped PostgreSQL.

@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [python3-psycopg, postgresql-client]
+    resilience_packages: "{{ resilience_host.packages.observer }}"
 
 - name: install | Create the Linux user of the probe
   ansible.builtin.user:

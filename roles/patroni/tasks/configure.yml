@@ -2,7 +2,7 @@
 - name: configure | Read the state of PostgreSQL and Patroni on the member
   ansible.builtin.shell:
     cmd: |
-      test -e {{ (__patroni_data ~ '/global/pg_control') | quote }} && echo data
+      test -e {{ (resilience_host.postgresql.data ~ '/global/pg_control') | quote }} && echo data
       systemctl is-active {{ resilience_patroni_unit | quote }}
       runuser --user=postgres -- psql -XAtq --dbname='dbname=postgres options=-csearch_path=pg_catalog' \
         --port={{ resilience_postgresql_port }} --command="SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"

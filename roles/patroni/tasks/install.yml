@@ -4,4 +4,4 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [patroni, python3-etcd, python3-psycopg]
+    resilience_packages: "{{ resilience_host.packages.patroni }}"

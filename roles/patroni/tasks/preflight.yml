@@ -1,8 +1,8 @@
 ---
 - name: preflight | Check that the cluster has the hosts that Patroni needs
   fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem('patroni') | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('patroni') }}"
+    that: resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'patroni') | length == 0
+    message: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'patroni') }}"
     kind: input
 
 - name: preflight | Check that Patroni's timeouts prevent a second primary

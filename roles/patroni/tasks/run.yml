@@ -5,7 +5,7 @@
 # A running PostgreSQL continues to run. Patroni takes it over without a restart.
 - name: run | Stop systemd from starting PostgreSQL
   ansible.builtin.systemd_service:
-    name: "{{ __patroni_server_unit }}"
+    name: "{{ resilience_host.postgresql.unit }}"
     enabled: false
     masked: true
   # An adopted member keeps its units.
@@ -33,6 +33,6 @@
 - name: run | Remove replication settings that Patroni replaces
   fraiseql.resilience.owned_files:
     files:
-      - {dest: "{{ __patroni_config }}/conf.d/replication.conf", state: absent}
-      - {dest: "{{ __patroni_config }}/conf.d/unconfirmed.conf", state: absent}
+      - {dest: "{{ resilience_host.postgresql.config }}/conf.d/replication.conf", state: absent}
+      - {dest: "{{ resilience_host.postgresql.config }}/conf.d/unconfirmed.conf", state: absent}
   notify: Reload Patroni

@@ -20,7 +20,7 @@ pgbackrest_s3_region: us-east-1
 # Whether requests contain the bucket in the path or in the host name.
 pgbackrest_s3_uri_style: path
 # Authority of the object store's certificate, a file on the managed host. Empty means the system's authorities.
-pgbackrest_s3_ca_file: "{{ __resilience_tls }}/ca.crt"
+pgbackrest_s3_ca_file: "{{ resilience_host.tls.ca }}"
 # Directory of repository 2 within the bucket.
 pgbackrest_repo2_path: /pgbackrest
 # Access key of repository 2. Required with pgbackrest_s3_endpoint.
@@ -43,12 +43,6 @@ pgbackrest_archive_timeout: 60
 pgbackrest_spool_path: /var/spool/pgbackrest
 # Directory of the log files.
 pgbackrest_log_path: /var/log/pgbackrest
-# Major version of PostgreSQL on the members. The default is the Debian release's version.
-pgbackrest_postgresql_version: "{{ resilience_postgresql_version }}"
-# Data directory on the members.
-pgbackrest_postgresql_path: "{{ resilience_postgresql_data_directory }}"
-# TCP port of PostgreSQL on the members. It is part of the socket's name.
-pgbackrest_postgresql_port: "{{ resilience_postgresql_port }}"
 # Directory of PostgreSQL's socket on the members.
 pgbackrest_postgresql_socket_path: /var/run/postgresql
 # Whether the repository host also receives WAL as a synchronous standby. Then no acknowledged commit is lost with the primary.
@@ -61,7 +55,5 @@ pgbackrest_receiver_directory: "/var/lib/fraiseql-resilience/received-wal/{{ res
 pgbackrest_receiver_keep_mb: 1024
 # Maximum amount of received WAL, in MB. Beyond it, the oldest segments are removed even if no repository has them, to protect the disk.
 pgbackrest_receiver_limit_mb: 16384
-# Port of the health agents, which tell pg_receivewal where the primary is.
-pgbackrest_health_port: "{{ __resilience_health_port }}"
 # Seconds after which a backup is cancelled.
 pgbackrest_backup_timeout: 86400

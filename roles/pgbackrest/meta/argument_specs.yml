@@ -68,7 +68,7 @@ argument_specs:
           Authority of the object store's certificate, a file on the managed host. Empty means the system's
           authorities.
         type: str
-        default: "{{ __resilience_tls }}/ca.crt"
+        default: "{{ resilience_host.tls.ca }}"
       pgbackrest_repo2_path:
         description: Directory of repository 2 within the bucket.
         type: str
@@ -113,18 +113,6 @@ argument_specs:
         description: Directory of the log files.
         type: path
         default: /var/log/pgbackrest
-      pgbackrest_postgresql_version:
-        description: Major version of PostgreSQL on the members. The default is the Debian release's version.
-        type: str
-        default: "{{ resilience_postgresql_version }}"
-      pgbackrest_postgresql_path:
-        description: Data directory on the members.
-        type: path
-        default: "{{ resilience_postgresql_data_directory }}"
-      pgbackrest_postgresql_port:
-        description: TCP port of PostgreSQL on the members. It is part of the socket's name.
-        type: int
-        default: "{{ resilience_postgresql_port }}"
       pgbackrest_postgresql_socket_path:
         description: Directory of PostgreSQL's socket on the members.
         type: path
@@ -154,10 +142,6 @@ argument_specs:
           them, to protect the disk.
         type: int
         default: 16384
-      pgbackrest_health_port:
-        description: Port of the health agents, which tell pg_receivewal where the primary is.
-        type: int
-        default: "{{ __resilience_health_port }}"
       pgbackrest_backup_timeout:
         description: Seconds after which a backup is cancelled.
         type: int

@@ -2,7 +2,7 @@
 - name: configure_receiver | Write the password file of pg_receivewal
   fraiseql.resilience.files:
     files:
-      - dest: "/etc/fraiseql-resilience/replication{{ __resilience_turn }}.pgpass"
+      - dest: "/etc/fraiseql-resilience/replication{{ resilience_host.turn }}.pgpass"
         content: "{{ __resilience_replication_pgpass }}\n"
         owner: "{{ pgbackrest_user }}"
         group: "{{ pgbackrest_user }}"

@@ -5,7 +5,7 @@
     stanza: "{{ resilience_stanza }}"
     user: "{{ pgbackrest_user }}"
     read_wal: false
-  delegate_to: "{{ __pgbackrest_repositories | first }}"
+  delegate_to: "{{ resilience_layout.repository_host }}"
   register: __pgbackrest_window
 
 - name: histories | Copy missing timeline history files to each repository
@@ -14,9 +14,9 @@
     repo: "{{ item }}"
     state: present
     refill: true
-    refill_from: "{{ __pgbackrest_repos | difference([item]) | first }}"
+    refill_from: "{{ resilience_layout.repos | difference([item]) | first }}"
     user: "{{ pgbackrest_user }}"
-  loop: "{{ __pgbackrest_repos }}"
+  loop: "{{ resilience_layout.repos }}"
   loop_control:
     label: "repository {{ item }}"
   when: __pgbackrest_lacking | length > 0

@@ -1,8 +1,8 @@
 ---
 - name: preflight | Check that the cluster has the hosts that pgBackRest needs
   fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem('pgbackrest') | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('pgbackrest') }}"
+    that: resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'pgbackrest') | length == 0
+    message: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'pgbackrest') }}"
     kind: input
 
 - name: preflight | Check that resilience_cipher_passphrase is strong
@@ -39,7 +39,7 @@
       - pgbackrest_s3_key_secret is defined
     message: pgbackrest_s3_endpoint is set, so pgbackrest_s3_bucket, pgbackrest_s3_key and pgbackrest_s3_key_secret must be set too
     kind: input
-  when: __pgbackrest_has_s3 | bool
+  when: 2 in resilience_layout.repos
 
 - name: preflight | Check that pgbackrest_receiver_limit_mb is high enough
   fraiseql.resilience.require:

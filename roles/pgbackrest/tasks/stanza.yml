@@ -3,7 +3,7 @@
 - name: stanza | Create the stanza and wait until WAL reaches each repository
   fraiseql.resilience.pgbackrest_stanza:
     stanza: "{{ resilience_stanza }}"
-    repos: "{{ __pgbackrest_repos }}"
+    repos: "{{ resilience_layout.repos }}"
     user: "{{ pgbackrest_user }}"
     check: "{{ not __resilience_unarchived }}"
     timeout: "{{ 3 * pgbackrest_archive_timeout | int + 60 }}"
@@ -18,7 +18,7 @@
     only_if_none: true
     user: "{{ pgbackrest_user }}"
     timeout: "{{ pgbackrest_backup_timeout }}"
-  loop: "{{ __pgbackrest_repos }}"
+  loop: "{{ resilience_layout.repos }}"
   loop_control:
     label: "repository {{ item }}"
   when:

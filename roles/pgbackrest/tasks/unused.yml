@@ -7,13 +7,13 @@
         [ ! -e "$folder"/backup/{{ resilience_stanza | quote }}/backup.info ] || echo "$folder"
       done
   vars:
-    __pgbackrest_path: "{{ hostvars[item].pgbackrest_repo1_path | default('/var/lib/pgbackrest') }}"
+    __pgbackrest_path: "{{ resilience_layout.hosts[item].settings.pgbackrest_repo1_path }}"
   delegate_to: "{{ item }}"
-  loop: "{{ __pgbackrest_repositories }}"
+  loop: "{{ resilience_layout.repository_hosts }}"
   register: __pgbackrest_on_host
 
 - name: unused | Ask the object store
-  when: __pgbackrest_has_s3 | bool and not ansible_check_mode
+  when: 2 in resilience_layout.repos and not ansible_check_mode
   block:
     - name: unused | Install pgBackRest
       ansible.builtin.import_tasks: install.yml

@@ -50,5 +50,3 @@ postgresql_restart_primary_allowed: false
 postgresql_follow_timeout_seconds: 300
 # Seconds until a member must answer after its start.
 postgresql_start_timeout_seconds: 60
-# Port of the other members' health agents. Before a start, a member asks them whether one is primary.
-postgresql_health_port: "{{ health_port | default(8008) }}"

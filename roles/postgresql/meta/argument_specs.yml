@@ -146,8 +146,3 @@ argument_specs:
         description: Seconds until a member must answer after its start.
         type: int
         default: 60
-      postgresql_health_port:
-        description: >-
-          Port of the other members' health agents. Before a start, a member asks them whether one is primary.
-        type: int
-        default: "{{ health_port | default(8008) }}"

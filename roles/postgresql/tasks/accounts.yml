@@ -7,14 +7,14 @@
 
 - name: accounts | Create the collection's roles in PostgreSQL
   fraiseql.resilience.postgresql_accounts:
-    roles: "{{ __postgresql_accounts + __postgresql_login_roles }}"
+    roles: "{{ __postgresql_accounts + __postgresql_turns.present }}"
     gateway:
       group: resilience_clients
       lookup: resilience_lookup
       members: "{{ __postgresql_gateway_clients }}"
   vars:
     # From the second generation of passwords on, programs log in as other roles. Until no program uses the earlier password, it stays.
-    __postgresql_own_login: "{{ 'unchanged' if __resilience_turn else 'allowed' }}"
+    __postgresql_own_login: "{{ 'unchanged' if resilience_host.turn else 'allowed' }}"
     __postgresql_accounts:
       - name: "{{ resilience_replication_user }}"
         password: "{{ resilience_replication_password }}"

@@ -31,7 +31,7 @@
   fraiseql.resilience.shell_info:
     cmd: |
       base64 --wrap=0 /etc/fraiseql-resilience/adopted.json && echo
-      runuser --user=postgres -- base64 --wrap=0 {{ (__postgresql_config ~ '/pg_hba.conf') | quote }}
+      runuser --user=postgres -- base64 --wrap=0 {{ (resilience_host.postgresql.config ~ '/pg_hba.conf') | quote }}
   register: __postgresql_own
   no_log: "{{ resilience_secure_logging | bool }}"
   when: "'adopted' in __postgresql_there.stdout_lines"

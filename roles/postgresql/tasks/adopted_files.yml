@@ -5,8 +5,8 @@
     files: >-
       {{ [{'dest': '/etc/fraiseql-resilience', 'directory': true, 'mode': '0755'},
           {'dest': '/etc/fraiseql-resilience/adopted.json', 'content': __postgresql_adopted | to_nice_json, 'mode': '0600'},
-          {'dest': __postgresql_config ~ '/conf.d', 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0755'}]
-         + ([{'dest': __postgresql_config ~ '/conf.d/adopted.conf', 'template': 'adopted.conf.j2', 'owner': 'postgres', 'group': 'postgres',
+          {'dest': resilience_host.postgresql.config ~ '/conf.d', 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0755'}]
+         + ([{'dest': resilience_host.postgresql.config ~ '/conf.d/adopted.conf', 'template': 'adopted.conf.j2', 'owner': 'postgres', 'group': 'postgres',
               'mode': '0640'}] if 'settings' in __postgresql_adopted else []) }}
   no_log: "{{ resilience_secure_logging | bool }}"
   when: "'adopted' not in __postgresql_there.stdout_lines or 'member' not in __postgresql_there.stdout_lines"
@@ -23,7 +23,7 @@
   fraiseql.resilience.adoption:
     state: key_shared
     cluster: "{{ resilience_cluster }}"
-    key: "{{ __resilience_tls }}/host.key"
+    key: "{{ resilience_host.tls.key }}"
   notify: Reload PostgreSQL
 
 # The operator's postgresql.conf may not read conf.d, or may set values after it.

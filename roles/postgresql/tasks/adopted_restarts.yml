@@ -36,4 +36,4 @@
       vars:
         __postgresql_blocking: >-
           {{ __postgresql_now.host.server.blocking + (['archive_mode'] if __postgresql_unarchived and inventory_hostname == __resilience_adoption.primary
-             and __postgresql_members | difference(__resilience_adoption.members) else []) }}
+             and resilience_layout.members | difference(__resilience_adoption.members) else []) }}

@@ -3,14 +3,14 @@
 - name: configure | Read the state of PostgreSQL on the member
   fraiseql.resilience.shell_info:
     cmd: |
-      test -e {{ (__postgresql_data ~ '/global/pg_control') | quote }} && echo data
-      test -e {{ (__postgresql_config ~ '/postgresql.conf') | quote }} && echo config
+      test -e {{ (resilience_host.postgresql.data ~ '/global/pg_control') | quote }} && echo data
+      test -e {{ (resilience_host.postgresql.config ~ '/postgresql.conf') | quote }} && echo config
       test -e {{ __postgresql_half_made | quote }} && echo half-made
       test -e {{ __postgresql_patroni_config | quote }} && echo managed
-      test -e {{ (__postgresql_config ~ '/postgresql.base.conf') | quote }} && echo renamed
+      test -e {{ (resilience_host.postgresql.config ~ '/postgresql.base.conf') | quote }} && echo renamed
       test -e /etc/fraiseql-resilience/member.json && echo member
       test -e /etc/fraiseql-resilience/adopted.json && echo adopted
-      for place in {{ __postgresql_places | map('quote') | join(' ') }}; do
+      for place in {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.hosts, '{address}') | map('quote') | join(' ') }}; do
         getent ahosts "$place" | while read -r address _; do echo "address $place $address"; done | sort -u
       done
       awk '/^MemTotal:/ { print "memory", int($2 / 1024) }' /proc/meminfo
@@ -45,7 +45,7 @@
   fraiseql.resilience.require:
     that: not __postgresql_to_make | bool
     message: >-
-      {{ inventory_hostname }} has no PostgreSQL cluster {{ __postgresql_name }}, and the playbook configure creates none
+      {{ inventory_hostname }} has no PostgreSQL cluster {{ resilience_host.postgresql.name }}, and the playbook configure creates none
     next_step: correct resilience_postgresql_version and resilience_postgresql_cluster_name. To create the cluster, run the playbook site
     next_playbook: site
   when: not __resilience_restarts_here | default(true)
@@ -67,10 +67,10 @@
 
 - name: configure | Check that pg_hba.conf admits every connected client
   fraiseql.resilience.require:
-    that: __postgresql_locked_out | length == 0
+    that: __postgresql_access.locked_out | length == 0
     message: >-
       pg_hba.conf of {{ inventory_hostname }} would refuse the next login of clients that are connected now:
-      {{ __postgresql_locked_out | join(', ') }}
+      {{ __postgresql_access.locked_out | join(', ') }}
     next_step: >-
       add the networks of these clients to postgresql_peer_networks, or add lines for them to postgresql_hba_entries, before lines that
       reject them. Clients without TLS or with an md5 password need such a line. To lock a client out, end its sessions first
@@ -81,20 +81,20 @@
     tasks_from: unused.yml
     apply:
       tags: [postgresql_configure]
-  when: __postgresql_begins | bool and groups[resilience_repositories_group] | default([]) | intersect(groups[resilience_cluster]) | length > 0
+  when: __postgresql_begins | bool and 1 in resilience_layout.repos
 
 # The first directory belongs to root if root created it for another cluster. The second one does if it is a mount point.
 - name: configure | Make the Linux user postgres own PostgreSQL's directories
   fraiseql.resilience.files:
     files: >-
-      {{ [{'dest': __postgresql_config | dirname, 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0755'}]
+      {{ [{'dest': resilience_host.postgresql.config | dirname, 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0755'}]
          + ([] if 'data' in __postgresql_there.stdout_lines else
-            [{'dest': __postgresql_data, 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0700'}]) }}
+            [{'dest': resilience_host.postgresql.data, 'directory': true, 'owner': 'postgres', 'group': 'postgres', 'mode': '0700'}]) }}
   when: __postgresql_to_make | bool
 
 - name: configure | Show where the new member gets its configuration
   ansible.builtin.debug:
-    msg: "{{ inventory_hostname }}: {{ __postgresql_config }}/ changes, because pg_createcluster creates it"
+    msg: "{{ inventory_hostname }}: {{ resilience_host.postgresql.config }}/ changes, because pg_createcluster creates it"
   when: ansible_diff_mode and __postgresql_to_make | bool
 
 # Creates the configuration and, if the cluster begins on this member, its data. Other members get their data later, from the repository.
@@ -109,8 +109,8 @@
   vars:
     __postgresql_create: |
       set -euo pipefail
-      config={{ __postgresql_config | quote }} data={{ __postgresql_data | quote }} mark={{ __postgresql_half_made | quote }}
-      create=(pg_createcluster {{ __postgresql_version }} {{ resilience_postgresql_cluster_name | quote }} --datadir "$data"
+      config={{ resilience_host.postgresql.config | quote }} data={{ resilience_host.postgresql.data | quote }} mark={{ __postgresql_half_made | quote }}
+      create=(pg_createcluster {{ resilience_host.postgresql.version }} {{ resilience_postgresql_cluster_name | quote }} --datadir "$data"
         --port {{ resilience_postgresql_port }} --pgoption add_include_dir=conf.d --start-conf manual)
       initdb=(--data-checksums --auth-local=peer --auth-host=scram-sha-256)
       refuse() {
@@ -142,7 +142,7 @@
         elif {{ __postgresql_begins | bool | string | lower }}; then
           echo data >"$mark"
           sync
-          /usr/lib/postgresql/{{ __postgresql_version }}/bin/initdb --pgdata "$data" \
+          {{ resilience_host.postgresql.bin }}/initdb --pgdata "$data" \
             --locale {{ postgresql_locale | quote }} --encoding UTF8 "${initdb[@]}"
           # Debian's configuration directory already has these files.
           rm "$data"/{postgresql,pg_hba,pg_ident}.conf
@@ -167,12 +167,12 @@
     files:
       - {dest: /usr/local/lib/fraiseql-resilience, directory: true, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/try_postgresql.py, copy: try_postgresql.py, mode: "0755"}
-      - dest: "{{ __postgresql_config }}/conf.d/resilience.conf"
+      - dest: "{{ resilience_host.postgresql.config }}/conf.d/resilience.conf"
         template: resilience.conf.j2
         owner: postgres
         group: postgres
         validate: "{{ __postgresql_try | replace('NAME', 'conf.d/resilience.conf') if 'data' in __postgresql_there.stdout_lines else none }}"
-      - dest: "{{ __postgresql_config }}/pg_hba.conf"
+      - dest: "{{ resilience_host.postgresql.config }}/pg_hba.conf"
         template: pg_hba.conf.j2
         owner: postgres
         group: postgres
@@ -184,10 +184,10 @@
 - name: configure | Map Linux users to the collection's PostgreSQL roles in pg_ident.conf
   fraiseql.resilience.owned_files:
     files:
-      - {dest: "{{ __postgresql_config }}/pg_ident.conf", state: block, content: "{{ __postgresql_maps | b64encode }}"}
+      - {dest: "{{ resilience_host.postgresql.config }}/pg_ident.conf", state: block, content: "{{ __postgresql_maps | b64encode }}"}
   vars:
     __postgresql_maps: |
-      {% for user in ['postgres', health_user | default('postgres')] | unique %}
+      {% for user in ['postgres', resilience_host.settings.health_user] | unique %}
       resilience {{ user }} resilience_health
       resilience {{ user }} resilience_reader
       {% endfor %}

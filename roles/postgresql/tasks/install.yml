@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: "{{ __postgresql_packages }}"
+    resilience_packages: "{{ resilience_host.packages.postgresql }}"
 
 - name: install | Install the host's certificate and let PostgreSQL read it
   ansible.builtin.include_role:

@@ -8,11 +8,11 @@
   block:
     - name: logins | Compare the login roles with the inventory
       fraiseql.resilience.postgresql_accounts:
-        roles: "{{ __postgresql_login_roles }}"
+        roles: "{{ __postgresql_turns.present }}"
       check_mode: true
       changed_when: false
       register: __postgresql_logins
 
     - name: logins | Create the missing login roles
       fraiseql.resilience.postgresql_accounts:
-        roles: "{{ __postgresql_login_roles | rejectattr('name', 'in', __postgresql_logins.replaced_passwords) }}"
+        roles: "{{ __postgresql_turns.present | rejectattr('name', 'in', __postgresql_logins.replaced_passwords) }}"

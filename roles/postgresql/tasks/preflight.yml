@@ -1,7 +1,7 @@
 ---
 - name: preflight | Check that the version of PostgreSQL is supported
   fraiseql.resilience.require:
-    that: __postgresql_version | int >= 15
+    that: resilience_host.postgresql.version >= 15
     message: >-
       The version of PostgreSQL is unknown or too old: resilience_postgresql_version is {{ resilience_postgresql_version }}, on
       {{ ansible_facts['distribution'] | default('?') }} {{ ansible_facts['distribution_major_version'] | default('?') }}. Possible: 15 or
@@ -21,8 +21,8 @@
 
 - name: preflight | Check that the cluster has the hosts that PostgreSQL needs
   fraiseql.resilience.require:
-    that: __resilience_placed | fraiseql.resilience.layout_problem('postgresql') | length == 0
-    message: "{{ __resilience_placed | fraiseql.resilience.layout_problem('postgresql') }}"
+    that: resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'postgresql') | length == 0
+    message: "{{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, 'postgresql') }}"
     kind: input
 
 - name: preflight | Check that postgresql_settings changes no recovery settings
@@ -39,21 +39,21 @@
       - postgresql_archive_timeout_seconds | int > 0
       - >-
         postgresql_archive_timeout_seconds | int + postgresql_archive_push_seconds | int
-        <= resilience_objectives.rpo_seconds | int
+        <= resilience_layout.objectives.rpo_seconds | int
     message: >-
       WAL would reach the repositories too late for the objective: postgresql_archive_timeout_seconds
       ({{ postgresql_archive_timeout_seconds }}) + postgresql_archive_push_seconds ({{ postgresql_archive_push_seconds }}) is
       {{ postgresql_archive_timeout_seconds | int + postgresql_archive_push_seconds | int }} s, but rpo_seconds is
-      {{ resilience_objectives.rpo_seconds }}. Possible: a timeout above 0, and a sum of at most rpo_seconds
+      {{ resilience_layout.objectives.rpo_seconds }}. Possible: a timeout above 0, and a sum of at most rpo_seconds
     kind: input
 
 - name: preflight | Check that the inventory gives all members the same settings
   fraiseql.resilience.require:
     that: >-
-      __postgresql_members | map('extract', hostvars) | map(attribute=item, default=lookup('vars', item))
+      resilience_layout.members | map('extract', hostvars) | map(attribute=item, default=lookup('vars', item))
       | unique | length == 1
     message: >-
-      {{ item }} must be the same on all members ({{ __postgresql_members | join(', ') }}): replay stops on a standby with a lower value than
+      {{ item }} must be the same on all members ({{ resilience_layout.members | join(', ') }}): replay stops on a standby with a lower value than
       its primary
     kind: input
     next_step: set {{ item }} for the whole group of members

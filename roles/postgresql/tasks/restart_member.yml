@@ -18,7 +18,7 @@
 
 - name: restart_member | Restart PostgreSQL on the member
   ansible.builtin.systemd_service:
-    name: "{{ __postgresql_server_unit }}"
+    name: "{{ resilience_host.postgresql.unit }}"
     state: restarted
   when: inventory_hostname == __postgresql_restarted and resilience_ha_engine != 'patroni'
 

@@ -11,13 +11,13 @@
   failed_when: false
   check_mode: false
 
-# PostgreSQL does not know a file that is not written yet.
+# PostgreSQL does not know a file that is not written yet. If site has skipped this role, there is no new file.
 - name: restarts | Add the member's new configuration file to the answer
   ansible.builtin.set_fact:
     __postgresql_said:
       stdout: "{{ __postgresql_said.stdout | from_json | combine({'file': lookup('ansible.builtin.template', 'resilience.conf.j2')}) | to_json }}"
   no_log: "{{ resilience_secure_logging | default(true) | bool }}"
-  when: __postgresql_planning | bool and __postgresql_said.stdout | default('') is match(' *[{]')
+  when: __postgresql_planning | bool and not __postgresql_skipped | default(false) and __postgresql_said.stdout | default('') is match(' *[{]')
 
 - name: restarts | Store the plan of the restarts in a variable
   ansible.builtin.set_fact:

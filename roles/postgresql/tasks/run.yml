@@ -27,8 +27,8 @@
     that: (__postgresql_answer.stdout | from_json).checksums == 'on'
     message: Data checksums are off on {{ inventory_hostname }}, so damaged data would not be noticed
     next_step: >-
-      stop PostgreSQL on {{ inventory_hostname }}, run /usr/lib/postgresql/{{ __postgresql_version }}/bin/pg_checksums --enable
-      --pgdata={{ __postgresql_data }} there as user postgres, then run this command again
+      stop PostgreSQL on {{ inventory_hostname }}, run {{ resilience_host.postgresql.bin }}/pg_checksums --enable
+      --pgdata={{ resilience_host.postgresql.data }} there as user postgres, then run this command again
     next_variables: {}
     changed: true
   # Switching them on needs a long outage. The health agent of an adopted member warns instead.
@@ -40,7 +40,7 @@
     message: "{{ resilience_cluster }} must have only one primary, but these members are primary: {{ __postgresql_primaries | join(', ') }}"
     next_step: >-
       find out to which of them the clients write, and keep that one. On the other member, stop PostgreSQL and move its data directory
-      {{ __postgresql_data }} away. Then run this command again: it makes this other member a standby
+      {{ resilience_host.postgresql.data }} away. Then run this command again: it makes this other member a standby
     next_variables: {}
     changed: true
   when: __postgresql_has_data | bool

@@ -1,14 +1,8 @@
 ---
-__postgresql_members: "{{ groups[resilience_members_group] | select('in', groups[resilience_cluster]) }}"
-__postgresql_bootstrap_member: "{{ postgresql_bootstrap_member | default(__postgresql_members | first, true) }}"
-__postgresql_version: "{{ resilience_postgresql_version | int }}"
-__postgresql_name: "{{ __postgresql_version }}/{{ resilience_postgresql_cluster_name }}"
-__postgresql_config: "/etc/postgresql/{{ __postgresql_name }}"
-__postgresql_data: "{{ resilience_postgresql_data_directory }}"
+__postgresql_bootstrap_member: "{{ postgresql_bootstrap_member | default(resilience_layout.members | first, true) }}"
 __postgresql_try: >-
-  /usr/local/lib/fraiseql-resilience/try_postgresql.py --config {{ __postgresql_config }} --name NAME
-  --programs /usr/lib/postgresql/{{ __postgresql_version }}/bin %s
-__postgresql_server_unit: "postgresql@{{ __postgresql_version }}-{{ resilience_postgresql_cluster_name }}.service"
+  /usr/local/lib/fraiseql-resilience/try_postgresql.py --config {{ resilience_host.postgresql.config }} --name NAME
+  --programs {{ resilience_host.postgresql.bin }} %s
 # Settings that postgresql_settings may not have, because recovery depends on them, with the reason or the variable to set.
 __postgresql_settings_owned:
   archive_command: pgBackRest archives WAL
@@ -44,83 +38,37 @@ __postgresql_settings_owned:
 __postgresql_settings_refused: "{{ (postgresql_settings | fraiseql.resilience.settings_harm(owned=__postgresql_settings_owned)).refused }}"
 # Sessions of one full pool on each gateway. Without a gateway, every connection may run a query.
 __postgresql_busy_sessions: >-
-  {{ groups[resilience_gateways_group] | default([]) | select('in', groups[resilience_cluster]) | map('extract', hostvars)
-     | map(attribute='gateway_pool_size', default=20) | map('int') | sum or postgresql_max_connections }}
+  {{ resilience_layout.gateways | map('extract', resilience_layout.hosts, ['settings', 'gateway_pool_size']) | sum or postgresql_max_connections }}
 # The unit that starts, stops and reloads PostgreSQL.
-__postgresql_unit: "{{ resilience_patroni_unit if 'managed' in __postgresql_there.stdout_lines else __postgresql_server_unit }}"
-__postgresql_packages:
-  - "postgresql-{{ __postgresql_version }}"
-  - "postgresql-client-{{ __postgresql_version }}"
-  - python3-psycopg
+__postgresql_unit: "{{ resilience_patroni_unit if 'managed' in __postgresql_there.stdout_lines else resilience_host.postgresql.unit }}"
 # This file exists while the task creates the member's files. If it is left over, a run was interrupted, and its files do not count as
 # data.
-__postgresql_half_made: "{{ __postgresql_config }}.half-made"
-__postgresql_receivers: "{{ __resilience_receivers | map(attribute='name') }}"
-# The cluster's other hosts, with their addresses and what pg_hba.conf must allow them. If an address is unknown, pg_hba.conf gets the
-# name.
-__postgresql_sources: >-
-  {%- set found = [] -%}
-  {%- for host in groups[resilience_cluster] | difference([inventory_hostname]) | sort -%}
-  {%- set place = hostvars[host].resilience_address | default(host) -%}
-  {%- set known = __postgresql_there.stdout_lines | select('match', 'address ') | map('split') | selectattr('1', 'equalto', place)
-        | map('last') | list -%}
-  {%- set _ = found.append({
-        'host': host,
-        'addresses': known | default([place], true) | map('regex_replace', '^([0-9.]+)$', '\\1/32')
-                     | map('regex_replace', '^(.*:.*)$', '\\1/128') | list,
-        'clients': [resilience_probe_user] + hostvars[host].gateway_users | default([]) | map(attribute='name') | list
-                   if host in groups[resilience_gateways_group] | default([]) else [],
-        'rewinds': host in __postgresql_members,
-        'replicates': host in __postgresql_members + __resilience_receivers | map(attribute='host') | list,
-        'looks': host in groups[resilience_observers_group] | default([]) + groups[resilience_repositories_group] | default([])}) -%}
-  {%- endfor -%}
-  {{ found }}
+__postgresql_half_made: "{{ resilience_host.postgresql.config }}.half-made"
+# The other hosts that pg_hba.conf admits, and the connected clients that it would refuse.
+__postgresql_access: >-
+  {{ resilience_layout | fraiseql.resilience.hba_access(inventory_hostname, __postgresql_users_by_gateway, __postgresql_there.stdout_lines,
+       __postgresql_adopted | default({}) | length > 0) }}
+# The description of the cluster does not have them, because they may have passwords.
+__postgresql_users_by_gateway: >-
+  {{ dict(resilience_layout.gateways | zip(resilience_layout.gateways | map('extract', hostvars) | map(attribute='gateway_users', default=[]))) }}
 # Roles that log in through the gateways.
 __postgresql_gateway_clients: >-
-  {%- set gateways = groups[resilience_gateways_group] | default([]) | select('in', groups[resilience_cluster]) | list -%}
-  {{ ([resilience_probe_user] if gateways else []) + (__postgresql_gateway_users + postgresql_application_roles) | map(attribute='name') | unique }}
-__postgresql_gateway_users: >-
-  {{ groups[resilience_gateways_group] | default([]) | select('in', groups[resilience_cluster]) | map('extract', hostvars)
-     | selectattr('gateway_users', 'defined') | map(attribute='gateway_users') | flatten | unique }}
+  {{ ([resilience_probe_user] if resilience_layout.gateways else []) + (__postgresql_gateway_users + postgresql_application_roles)
+     | map(attribute='name') | unique }}
+__postgresql_gateway_users: "{{ __postgresql_users_by_gateway.values() | flatten | unique }}"
 # Roles that programs log in as from the second generation of their password on. Each one acts as the role whose password it was first.
-__postgresql_login_roles: >-
-  {%- set found = [] -%}
-  {%- if __resilience_turn -%}
-  {%- set _ = found.extend([
-        {'name': resilience_replication_user ~ __resilience_turn, 'acts_as': resilience_replication_user,
-         'password': resilience_replication_password, 'replication': true},
-        {'name': resilience_monitor_user ~ __resilience_turn, 'acts_as': resilience_monitor_user, 'password': resilience_monitor_password},
-        {'name': resilience_probe_user ~ __resilience_turn, 'acts_as': resilience_probe_user, 'password': resilience_probe_password},
-        {'name': 'resilience_lookup' ~ __resilience_turn, 'acts_as': 'resilience_lookup', 'password': __resilience_lookup_password}]) -%}
-  {%- endif -%}
-  {%- for user in __postgresql_gateway_users if user.password_generation | default(1) | int > 1 -%}
-  {%- set _ = found.append({'name': user.name | fraiseql.resilience.login_role(user.password_generation), 'acts_as': user.name,
-        'password': user.password}) -%}
-  {%- endfor -%}
-  {{ found }}
-# Roles that the same programs may have used before.
-__postgresql_former_roles: >-
-  {%- set found = [] -%}
-  {%- for role in __postgresql_login_roles -%}
-  {%- set _ = found.append({'name': role.acts_as, 'login': 'refused'}) -%}
-  {%- for name in [role.acts_as ~ '_a', role.acts_as ~ '_b'] if name != role.name -%}
-  {%- set _ = found.append({'name': name, 'login': 'refused', 'acts_as': role.acts_as}) -%}
-  {%- endfor -%}
-  {%- endfor -%}
-  {{ found }}
+__postgresql_turns: >-
+  {{ (__postgresql_own_passwords | map('combine', {'password_generation': resilience_password_generation}) + __postgresql_gateway_users)
+     | fraiseql.resilience.password_turns }}
+__postgresql_own_passwords:
+  - {name: "{{ resilience_replication_user }}", password: "{{ resilience_replication_password }}", replication: true}
+  - {name: "{{ resilience_monitor_user }}", password: "{{ resilience_monitor_password }}"}
+  - {name: "{{ resilience_probe_user }}", password: "{{ resilience_probe_password }}"}
+  - {name: resilience_lookup, password: "{{ __resilience_lookup_password }}"}
 # From the second generation of its password on, an application logs in as another role. Until then, its own role has the password.
 __postgresql_application_accounts: >-
-  {%- set moved = __postgresql_gateway_users | selectattr('password_generation', 'defined') | selectattr('password_generation', 'gt', 1)
-        | map(attribute='name') -%}
-  {%- set found = [] -%}
-  {%- for role in postgresql_application_roles -%}
-  {%- set _ = found.append(role | combine({'login': 'unchanged' if role.name in moved else 'allowed'})) -%}
-  {%- endfor -%}
-  {{ found }}
-__postgresql_places: >-
-  {%- set found = [] -%}
-  {%- for host in groups[resilience_cluster] -%}{%- set _ = found.append(hostvars[host].resilience_address | default(host)) -%}{%- endfor -%}
-  {{ found }}
+  {{ postgresql_application_roles | rejectattr('name', 'in', __postgresql_turns.replaced_by) | map('combine', {'login': 'allowed'})
+     + postgresql_application_roles | selectattr('name', 'in', __postgresql_turns.replaced_by) | map('combine', {'login': 'unchanged'}) }}
 # Finds the first line of postgresql_hba_entries and postgresql_peer_networks for each connected client. Prints "client" if there is no
 # such line, and "refused" if the line rejects the client or cannot check its md5 password. In doubt (a host name, a netmask, a group
 # role), a line that admits counts, and a line that rejects does not.
@@ -143,21 +91,6 @@ __postgresql_clients: >-
   WHERE client_addr IS NOT NULL AND CASE WHEN method IS NULL
   THEN NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'resilience_clients' AND pg_has_role(usesysid, oid, 'MEMBER'))
   ELSE 'reject' = ANY (method) OR 'scram-sha-256' = ANY (method) AND account.rolpassword LIKE 'md5%' END
-# Connected clients that the new pg_hba.conf would refuse, each as "<role> from <address>".
-__postgresql_locked_out: >-
-  {%- set found = [] -%}
-  {%- set own = __postgresql_there.stdout_lines | select('match', 'own ') | map('split') | flatten -%}
-  {%- for line in __postgresql_there.stdout_lines | select('match', 'refused ' if __postgresql_adopted | default({}) else '(client|refused) ') -%}
-  {%- set kind, address, role = line.split(' ', 2) -%}
-  {%- set known = __postgresql_own_roles + ([role] if kind == 'client' else []) if address in own else [] -%}
-  {%- for source in __postgresql_sources if [address ~ '/32', address ~ '/128'] | intersect(source.addresses) -%}
-  {%- set _ = known.extend((source.clients if kind == 'client' else []) + __postgresql_own_roles) -%}
-  {%- endfor -%}
-  {%- set names = [role, role | regex_replace('_[ab]$', '')] -%}
-  {%- if names | intersect(known) | length == 0 -%}{%- set _ = found.append(role ~ ' from ' ~ address) -%}{%- endif -%}
-  {%- endfor -%}
-  {{ found }}
-__postgresql_own_roles: "{{ [resilience_monitor_user, resilience_probe_user, resilience_replication_user, 'resilience_lookup'] }}"
 __postgresql_question: >-
   SELECT json_build_object(
   'name', '{{ inventory_hostname }}',
@@ -169,8 +102,8 @@ __postgresql_had_data: >-
 # were not asked yet.
 __postgresql_begins: >-
   {{ postgresql_begin_allowed | bool and inventory_hostname == __postgresql_bootstrap_member
-     and __postgresql_members | difference(ansible_play_batch) | length == 0
-     and __postgresql_members | map('extract', hostvars, ['__postgresql_there', 'stdout_lines'])
+     and resilience_layout.members | difference(ansible_play_batch) | length == 0
+     and resilience_layout.members | map('extract', hostvars, ['__postgresql_there', 'stdout_lines'])
          | select('contains', 'data') | reject('contains', 'half-made') | length == 0 }}
 __postgresql_to_make: >-
   {{ 'config' not in __postgresql_there.stdout_lines or 'half-made' in __postgresql_there.stdout_lines
@@ -180,11 +113,11 @@ __postgresql_has_data: >-
   {{ (__postgresql_had_data | bool or __postgresql_begins | bool)
      and not (ansible_check_mode and __postgresql_to_make | bool) }}
 __postgresql_primaries: >-
-  {{ __postgresql_members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__postgresql_answer'])
+  {{ resilience_layout.members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__postgresql_answer'])
      | select('defined') | map(attribute='stdout', default='') | select('search', '"role" : "primary"')
      | map('from_json') | map(attribute='name') }}
 # Drop-in that runs the start guard.
-__postgresql_guard: "/etc/systemd/system/{{ __postgresql_server_unit }}.d/resilience.conf"
+__postgresql_guard: "/etc/systemd/system/{{ resilience_host.postgresql.unit }}.d/resilience.conf"
 # Whether this role restarts members. In the playbook site, the last play does it instead.
 __postgresql_restarts_here: true
 # The playbook that restarts members, and that messages name. Only configure also switches over.
@@ -212,7 +145,7 @@ __postgresql_waiting_question: >-
   'max_worker_processes', 'max_wal_senders', 'max_prepared_transactions', 'max_locks_per_transaction')))
 # The answers of the members in this run.
 __postgresql_waiting: >-
-  {{ __postgresql_members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__postgresql_said']) | select('defined')
+  {{ resilience_layout.members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__postgresql_said']) | select('defined')
      | map(attribute='stdout', default='') | select('match', '^ *[{]') | map('from_json') }}
 __postgresql_restarts: >-
   {{ __postgresql_waiting | fraiseql.resilience.restart_plan(allowed=postgresql_restart_allowed | bool,
@@ -220,8 +153,8 @@ __postgresql_restarts: >-
 # In pg_hba.conf of an adopted cluster, the operator's lines follow this line.
 __postgresql_border: "# The lines below are yours. The playbook site does not change them."
 __postgresql_newline: "\n"
-# The hosts that keep what new members inherit. An operation has chosen an observer that answers.
-__postgresql_keepers: "{{ (groups['resilience_observer_' ~ resilience_cluster] | default([]) + __resilience_keepers) | unique }}"
+# The hosts that keep what new members inherit.
+__postgresql_keepers: "{{ __resilience_keepers | unique }}"
 # The operator's values of managed settings in an adopted cluster. A variable in the inventory replaces such a value.
 __postgresql_kept: >-
   {%- set variables = {
@@ -243,4 +176,4 @@ __postgresql_uninstalled: >-
 __postgresql_patroni_config: "{{ resilience_patroni_config or '/etc/patroni/config.yml' }}"
 # Patroni renames postgresql.conf when it first starts PostgreSQL, and then writes its own.
 __postgresql_main_file: >-
-  {{ __postgresql_config }}/postgresql{{ '.base' if resilience_patroni_config and 'renamed' in __postgresql_there.stdout_lines else '' }}.conf
+  {{ resilience_host.postgresql.config }}/postgresql{{ '.base' if resilience_patroni_config and 'renamed' in __postgresql_there.stdout_lines else '' }}.conf

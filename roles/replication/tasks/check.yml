@@ -45,7 +45,8 @@
     message: >-
       Replay will stop on {{ inventory_hostname }}, because PostgreSQL runs there with lower settings than on the primary
       {{ __replication_primaries | first | default('') }}: {{ __replication_below | join(', ') }}
-    next_shell: systemctl restart {{ resilience_patroni_unit | replace('.service', '') if resilience_ha_engine == 'patroni' else __replication_unit }}
+    next_shell: systemctl restart {{ resilience_patroni_unit | replace('.service', '') if resilience_ha_engine == 'patroni'
+      else resilience_host.postgresql.unit }}
     next_host: "{{ inventory_hostname }}"
     next_variables: {}
     changed: true

@@ -1,7 +1,7 @@
 ---
 # In the playbook site, standbys may still be missing.
 - name: configure | Check that enough standbys can confirm commits
-  when: not __resilience_restarts_here | default(true) and __resilience_needed | int > 0
+  when: not __resilience_restarts_here | default(true) and resilience_host.quorum.needed > 0
   block:
     - name: configure | Read which standbys stream from this member
       fraiseql.resilience.shell_info:
@@ -14,14 +14,15 @@
 
     - name: configure | Check that commits would not wait for missing standbys
       fraiseql.resilience.require:
-        that: "'primary' not in __replication_streams.stdout_lines or __replication_streaming | length >= __resilience_needed | int"
+        that: "'primary' not in __replication_streams.stdout_lines or __replication_streaming | length >= resilience_host.quorum.needed"
         message: >-
-          Commits would wait for {{ __resilience_needed }} of {{ __resilience_near_confirmers | join(', ') }}, but only
+          Commits would wait for {{ resilience_host.quorum.needed }} of {{ resilience_host.quorum.confirmers | join(', ') }}, but only
           {{ __replication_streaming | join(', ') | default('none', true) }} stream from {{ inventory_hostname }}
         kind: input
         next_step: correct resilience_protection or pgbackrest_receiver_name, or repair the missing standbys
       vars:
-        __replication_streaming: "{{ __resilience_near_confirmers | select('in', __replication_streams.stdout_lines | map('regex_replace', '^from ', '')) }}"
+        __replication_streaming: "{{ resilience_host.quorum.confirmers | select('in', __replication_streams.stdout_lines
+          | map('regex_replace', '^from ', '')) }}"
 
 - name: configure | Write the password file that the standby uses for replication
   ansible.builtin.import_tasks: passfile.yml
@@ -29,7 +30,7 @@
 - name: configure | Write the replication settings and switchover programs
   fraiseql.resilience.files:
     files:
-      - {dest: "{{ __replication_config }}/conf.d/replication.conf", template: replication.conf.j2, owner: postgres, group: postgres}
+      - {dest: "{{ resilience_host.postgresql.config }}/conf.d/replication.conf", template: replication.conf.j2, owner: postgres, group: postgres}
       - {dest: /usr/local/lib/fraiseql-resilience/armed_state.py, copy: armed_state.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/blockers.py, copy: ../../../plugins/module_utils/recovery/blockers.py}
       - {dest: /usr/local/lib/fraiseql-resilience/gateway_word.py, copy: gateway_word.py, mode: "0755"}

@@ -25,10 +25,10 @@
     - name: handover | Test the replication login to the primary
       fraiseql.resilience.login_info:
         passfiles: ["{{ __replication_passfile }}"]
-        ca: "{{ __resilience_tls }}/ca.crt"
+        ca: "{{ resilience_host.tls.ca }}"
         servers:
           - name: "{{ __resilience_adoption.primary }}"
-            host: "{{ hostvars[__resilience_adoption.primary].resilience_address | default(__resilience_adoption.primary) }}"
+            host: "{{ resilience_layout.hosts[__resilience_adoption.primary].address }}"
             port: "{{ hostvars[__resilience_adoption.primary].__resilience_found.host.server.port }}"
       register: __replication_login
 

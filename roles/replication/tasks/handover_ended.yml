@@ -5,7 +5,7 @@
     argv: "{{ __replication_ask + [\"--command=SELECT application_name FROM pg_stat_replication WHERE state = 'streaming'\"] }}"
     chdir: /
   register: __replication_senders
-  until: __resilience_near_confirmers | select('in', __replication_senders.stdout_lines) | length >= __resilience_needed | int
+  until: resilience_host.quorum.confirmers | select('in', __replication_senders.stdout_lines) | length >= resilience_host.quorum.needed
   retries: "{{ replication_streaming_timeout_seconds }}"
   delay: 1
   changed_when: false

@@ -2,7 +2,7 @@
 - name: passfile | Write the password file that the standby uses for replication
   fraiseql.resilience.files:
     files:
-      - dest: "/etc/fraiseql-resilience/replication{{ __resilience_turn }}.pgpass"
+      - dest: "/etc/fraiseql-resilience/replication{{ resilience_host.turn }}.pgpass"
         content: "{{ __resilience_replication_pgpass }}\n"
         owner: postgres
         group: postgres

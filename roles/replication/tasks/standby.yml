@@ -8,7 +8,7 @@
 
 - name: standby | Start and enable PostgreSQL on the standby
   ansible.builtin.systemd_service:
-    name: "{{ __replication_unit }}"
+    name: "{{ resilience_host.postgresql.unit }}"
     enabled: true
     state: started
   when: "'data' not in __replication_there.stdout_lines"

@@ -1,15 +1,6 @@
 ---
-__replication_members: "{{ groups[resilience_members_group] | select('in', groups[resilience_cluster]) }}"
-__replication_others: "{{ __replication_members | difference([inventory_hostname]) }}"
-__replication_version: "{{ resilience_postgresql_version | int }}"
-__replication_name: "{{ __replication_version }}/{{ resilience_postgresql_cluster_name }}"
-__replication_config: "/etc/postgresql/{{ __replication_name }}"
-__replication_data: "{{ resilience_postgresql_data_directory }}"
-__replication_unit: "postgresql@{{ __replication_version }}-{{ resilience_postgresql_cluster_name }}.service"
-__replication_slots: >-
-  {{ (__replication_others + __resilience_receivers | map(attribute='name'))
-     | map('lower') | map('regex_replace', '[^a-z0-9_]', '_') }}
-__replication_passfile: "/etc/fraiseql-resilience/replication{{ __resilience_turn }}.pgpass"
+__replication_slots: "{{ resilience_layout.slots | reject('==', resilience_host.slot) }}"
+__replication_passfile: "/etc/fraiseql-resilience/replication{{ resilience_host.turn }}.pgpass"
 # For a primary, the timeline comes from the current WAL file, because pg_control has the old one until the first checkpoint.
 __replication_question: >-
   SELECT json_build_object(
@@ -29,7 +20,7 @@ __replication_ask:
    "--dbname=dbname=postgres options=-csearch_path=pg_catalog", "--port={{ resilience_postgresql_port }}"]
 # Answers of the members in this run, the primary's first.
 __replication_said: >-
-  {{ __replication_members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__replication_answer'])
+  {{ resilience_layout.members | intersect(ansible_play_hosts) | map('extract', hostvars, ['__replication_answer'])
      | select('defined') | map(attribute='stdout', default='') | select('match', '^ *[{]') | map('from_json')
      | sort(attribute='primary', reverse=true) }}
 __replication_primaries: "{{ __replication_said | selectattr('primary') | map(attribute='name') }}"

@@ -1,10 +1,10 @@
 ---
 - name: check | Wait until the responder answers
   ansible.builtin.uri:
-    url: "https://{{ __resilience_place }}:{{ responder_port }}/livez"
-    ca_path: "{{ __resilience_tls }}/ca.crt"
-    client_cert: "{{ __resilience_tls }}/host.crt"
-    client_key: "{{ __resilience_tls }}/host.key"
+    url: "https://{{ resilience_host.place }}:{{ responder_port }}/livez"
+    ca_path: "{{ resilience_host.tls.ca }}"
+    client_cert: "{{ resilience_host.tls.cert }}"
+    client_key: "{{ resilience_host.tls.key }}"
     timeout: 5
     use_proxy: false
   register: __responder_livez
@@ -16,7 +16,7 @@
 # The name in this certificate can differ from the address of this host.
 - name: check | Wait until the observer serves the documentation
   ansible.builtin.uri:
-    url: "https://{{ __resilience_place }}:{{ responder_phone_port }}/docs/alerts.md"
+    url: "https://{{ resilience_host.place }}:{{ responder_phone_port }}/docs/alerts.md"
     validate_certs: false
     timeout: 5
     use_proxy: false

@@ -4,7 +4,7 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: "{{ ['openssh-client', 'python3'] + (['postgresql-client', 'python3-markdown-it'] if __responder_is_observer | bool else []) }}"
+    resilience_packages: "{{ resilience_host.packages.responder }}"
 
 - name: install | Create the Linux user of the responder
   ansible.builtin.user:

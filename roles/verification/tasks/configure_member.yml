@@ -8,7 +8,7 @@
       - {dest: /etc/systemd/system/resilience-content.timer, template: resilience-content.timer.j2}
   vars:
     __verification_known:
-      repos: "{{ __verification_repos }}"
+      repos: "{{ resilience_layout.repos }}"
       hashed_bytes: "{{ verification_hashed_bytes | int }}"
       hold_seconds: "{{ verification_hold_seconds | float }}"
       stagger_seconds: "{{ verification_stagger_seconds | int }}"

@@ -21,11 +21,11 @@
   vars:
     __verification_known:
       stanza: "{{ resilience_stanza }}"
-      repos: "{{ __verification_repos }}"
+      repos: "{{ resilience_layout.repos }}"
       user: "{{ __verification_user }}"
-      bin_dir: "/usr/lib/postgresql/{{ pgbackrest_postgresql_version | default(resilience_postgresql_version) }}/bin"
+      bin_dir: "{{ resilience_host.postgresql.bin }}"
       directory: "{{ verification_directory }}"
-      rto_seconds: "{{ resilience_objectives.rto_seconds | float }}"
+      rto_seconds: "{{ resilience_layout.objectives.rto_seconds | float }}"
       timeout_seconds: "{{ verification_timeout_seconds | int }}"
   notify: Reload systemd for the verification of backups
 

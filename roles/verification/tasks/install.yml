@@ -4,4 +4,4 @@
     name: fraiseql.resilience.cluster
     tasks_from: packages.yml
   vars:
-    resilience_packages: [python3]
+    resilience_packages: "{{ resilience_host.packages.verification }}"

@@ -1,12 +1,11 @@
 ---
 __verification_library: /usr/local/lib/fraiseql-resilience
-__verification_is_repository: "{{ inventory_hostname in groups[resilience_repositories_group] | default([]) }}"
-__verification_repos: "{{ [1, 2] if pgbackrest_s3_endpoint | default('') | length > 0 else [1] }}"
-__verification_user: "{{ pgbackrest_user | default('postgres') if __verification_is_repository | bool else 'postgres' }}"
+__verification_is_repository: "{{ 'repositories' in resilience_host.functions }}"
+__verification_user: "{{ resilience_host.settings.pgbackrest_user if __verification_is_repository | bool else 'postgres' }}"
 # The repository's number may be text, before ansible-core 2.19 or from a survey.
 __verification_wanted: >-
   {%- set found = [] -%}
-  {%- for schedule in verification_schedules if schedule.repo | int in __verification_repos -%}
+  {%- for schedule in verification_schedules if schedule.repo | int in resilience_layout.repos -%}
   {%- set _ = found.append(schedule | combine({'repo': schedule.repo | int})) -%}
   {%- endfor -%}
   {{ found }}

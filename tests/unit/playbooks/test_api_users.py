@@ -10,6 +10,7 @@ import typing as t
 
 import pytest
 import yaml
+from described import described
 from local_play import played
 
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
@@ -52,13 +53,13 @@ def requests(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
         {
             "hosts": "localhost",
             "gather_facts": False,
-            "vars": {"resilience_cluster": name},
+            "vars": {"resilience_cluster": name, "resilience_layout": described(hosts, applications=list(hosts))},
             "tasks": [{**write, "vars": start["vars"]}],
         }
-        for name in CLUSTERS
+        for name, (hosts, _requests) in CLUSTERS.items()
     ]
-    groups = {f"resilience_applications_{name}": {"hosts": hosts} for name, (hosts, _rest) in CLUSTERS.items() if hosts}
-    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
+    groups = {name: {"hosts": hosts} for name, (hosts, _requests) in CLUSTERS.items()}
+    (folder / "inventory.yml").write_text(yaml.safe_dump(groups))
     (folder / "plays.yml").write_text(yaml.safe_dump(plays))
     ended = played(folder, "plays.yml")
     assert ended.returncode == 0, ended.stdout + ended.stderr

@@ -53,9 +53,8 @@ def test_the_answer_decides(url: str, tmp_path: Path, starting: int, within: int
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
     away = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
     hosts = {"observer": local, "app": {**(away if lost else local), "application_readiness_url": url}}
-    groups = {"resilience_applications_shop": {"hosts": {"app": {}}}}
-    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts, "children": groups}}))
-    variables = {**play["vars"], "resilience_cluster": "shop", "resilience_verify_within": within}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts}}))
+    variables = {**play["vars"], "resilience_layout": {"applications": ["app"]}, "resilience_verify_within": within}
     own = {"hosts": "observer", "gather_facts": False, "vars": variables, "tasks": [*asking, shown]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([own]))
     ended = played(tmp_path, "play.yml")

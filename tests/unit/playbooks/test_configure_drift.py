@@ -52,7 +52,9 @@ def test_changes_by_hand_are_named(tmp_path: Path, port: int, monkeypatch: pytes
     )
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "observer": "observer"}
     ports = {"pg-a1": port, "pg-a2": 1, "observer": 1}
-    hosts = {name: {"resilience_address": "127.0.0.1", "health_port": its} for name, its in ports.items()}
+    hosts: dict[str, t.Any] = {
+        name: {"resilience_host": {"agent": f"http://127.0.0.1:{its}"}} for name, its in ports.items()
+    }
     hosts["pg-a2"]["configure_roles"] = ["postgresql"]
     known = {**local, "configure_roles": ["gateway"]}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "hosts": hosts}}))

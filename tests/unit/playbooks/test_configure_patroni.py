@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from described import DESCRIBED
 from local_play import played
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
@@ -40,8 +41,8 @@ def test_the_engine_decides_which_role_configures_replication(tmp_path: Path, en
         "tasks": [*roles, {"ansible.builtin.include_tasks": "tasks.yml"}],
     }  # fmt: skip
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play], width=1000))
-    known = {**KNOWN, "resilience_ha_engine": engine}
-    groups = {"members": {"hosts": {"pg-1": {}}}}
+    known = {**KNOWN, **DESCRIBED, "resilience_ha_engine": engine}
+    groups = {name: {"hosts": {"pg-1": {}}} for name in ("orders", "members")}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": groups}}))
     ended = played(tmp_path, "play.yml")
     assert ended.returncode == 0, ended.stdout + ended.stderr
@@ -60,7 +61,8 @@ def test_another_member_restores_the_settings_if_the_one_that_changed_them_is_lo
         "pg-3": {},
     }
     hosts = {name: {"__patroni_shared_change": change} if change else {} for name, change in changes.items()}
-    known = {**KNOWN, "configure_roles": ["patroni"], "refused": ["pg-1 does not answer"], "lost": ["pg-1"]}
+    known = {**KNOWN, "configure_roles": ["patroni"], "trial": {"refused": ["pg-1 does not answer"], "lost": ["pg-1"]}}
+    known |= {"resilience_layout": {"members": list(hosts)}}
     members = {"resilience_members_orders": {"hosts": hosts}, "others": {"hosts": {"gate": {}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": members}}))
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "all:!pg-1", "gather_facts": False, "tasks": [task]}]))

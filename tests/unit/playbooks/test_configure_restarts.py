@@ -41,10 +41,11 @@ def changed(folder: Path, written: t.Sequence[str], **planned: t.Any) -> tuple[l
     known = {
         "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "written": list(written),
         "planned": plan, "configure_roles": ["postgresql"],
+        "resilience_layout": {"observer": "a2", "members": list(MEMBERS)},
     }  # fmt: skip
     groups = {f"resilience_{name}_lab": hosts for name in ("configured", "members", "observer")}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": groups}}, sort_keys=False))
-    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab")
+    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab trial_playbook=configure")
     assert ended.returncode == 0, ended.stdout + ended.stderr
     log = folder / "changed"
     return log.read_text().splitlines() if log.exists() else [], " ".join(ended.stdout.split())

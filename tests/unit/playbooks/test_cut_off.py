@@ -14,6 +14,7 @@ from pathlib import Path
 import jinja2
 import pytest
 import yaml
+from described import described
 from local_play import played
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
@@ -244,11 +245,10 @@ def test_a_restore_continues_on_the_member_of_the_earlier_run(tmp_path: Path) ->
         hosts[f"case{number}"] = {"ansible_connection": "local", "cluster": cluster, **given}
     refused = {"block": steps, "rescue": [{"ansible.builtin.set_fact": {"restore": {"member": "refused"}}}]}
     play = {
-        "hosts": "case*", "gather_facts": False, "vars": {"resilience_cluster": "orders"},
+        "hosts": "case*", "gather_facts": False, "vars": {"resilience_layout": described(members=members)},
         "tasks": [refused, said(tmp_path, "{{ restore.member }}")],
     }  # fmt: skip
-    groups = {"resilience_members_orders": {"hosts": {name: {} for name in members}}}
-    assert run_here(tmp_path, play, hosts, groups) == {f"case{number}": case[2] for number, case in enumerate(BEGUN)}
+    assert run_here(tmp_path, play, hosts) == {f"case{number}": case[2] for number, case in enumerate(BEGUN)}
 
 
 def test_probe_clients_stop_by_themselves_if_no_run_can_stop_them() -> None:

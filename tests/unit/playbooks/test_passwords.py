@@ -12,6 +12,7 @@ import typing as t
 from pathlib import Path
 
 import yaml
+from described import DESCRIBED
 from local_play import played
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
@@ -72,11 +73,14 @@ def ended(folder: Path, clients: t.Sequence[str], sessions: t.Sequence[str]) -> 
     (folder / "plays.yml").write_text(yaml.safe_dump(plays, sort_keys=False, width=1000))
     local = {
         "ansible_connection": "local", "ansible_python_interpreter": sys.executable,
-        "resilience_password_generation": 2, "resilience_password_wait_seconds": 2,
+        "resilience_password_generation": 2, "resilience_password_wait_seconds": 2, **DESCRIBED,
     }  # fmt: skip
     hosts = {"pg-a1": {"password_turn": TURN}, "gate": {"cluster": {"primary": "pg-a1"}}}
     groups = {"members": ["pg-a1"], "gateways": ["gate"], "observer": ["gate"]}
     children = {f"resilience_{name}_lab": {"hosts": {host: {} for host in found}} for name, found in groups.items()}
+    children |= {"members": {"hosts": {"pg-a1": {}}}} | {
+        one: {"hosts": {"gate": {}}} for one in ("gateways", "observers")
+    }
     whole = {"all": {"vars": local, "children": {"lab": {"hosts": hosts}, **children}}}
     (folder / "inventory.yml").write_text(yaml.safe_dump(whole))
     done = played(

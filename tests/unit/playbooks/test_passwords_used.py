@@ -9,6 +9,7 @@ import os
 from pathlib import Path
 
 import yaml
+from described import of_host
 from local_play import played
 
 TASKS = Path(__file__).resolve().parents[3] / "playbooks/tasks/rotate_passwords/find_old_logins.yml"
@@ -18,7 +19,7 @@ def test_a_role_that_stays_in_use_is_named_after_the_wait(tmp_path: Path) -> Non
     (tmp_path / "runuser").write_text("#!/bin/sh\necho shop; echo postgres\n")
     (tmp_path / "runuser").chmod(0o755)
     (tmp_path / "inventory.yml").write_text("all: {}\n")
-    known = {"turn": {"earlier": ["shop", "idle"]}, "is_gateway": False, "is_member": True}
+    known = {"turn": {"earlier": ["shop", "idle"]}, "is_gateway": False, "is_member": True, **of_host("a1")}
     tasks = [
         {"ansible.builtin.include_tasks": str(TASKS), "vars": {**known, "resilience_password_wait_seconds": 2}},
         {"ansible.builtin.assert": {"that": "passwords_used == ['shop']"}},

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from described import described
 from local_play import played
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.postgresql_rules import Pool, pools
@@ -67,7 +68,8 @@ def asked(folder: Path, **waiting: tuple[str, ...]) -> list[tuple[str, str, list
     offered = {"gateway_readonly_databases": ["orders", "big orders"]}
     hosts: dict[str, t.Any] = {"gw-a": offered, "gw-b": {}}
     hosts |= {name: {"resilience_postgresql_port": port} for name, port in PORTS.items()}
-    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "hosts": hosts}}))
+    layout = {"resilience_layout": described(hosts, members=list(MEMBERS), gateways=["gw-a", "gw-b"])}
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": {**local, **layout}, "hosts": hosts}}))
     (folder / "plays.yml").write_text(yaml.safe_dump(plays, sort_keys=False))
     ended = played(folder, "plays.yml", PATH=f"{folder}/bin:{os.environ['PATH']}")
     assert ended.returncode == 0, ended.stdout + ended.stderr

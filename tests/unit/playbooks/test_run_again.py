@@ -61,7 +61,8 @@ def run(
         "tasks": tasks,
     }  # fmt: skip
     groups = {"resilience_members_orders": {"hosts": {name: {} for name in known if name != "observer"}}}
-    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": known, "children": groups}}))
+    layout = {"resilience_layout": {"members": [name for name in known if name != "observer"]}}
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": known, "vars": layout, "children": groups}}))
     (folder / "play.yml").write_text(yaml.safe_dump([play, *more], sort_keys=False))
     ended = played(folder, "play.yml", **environment)
     kept = folder / "kept.json"
@@ -318,7 +319,7 @@ def test_the_run_waits_for_a_running_backup_before_it_looks_for_missing_ones() -
     taken = named("rotate_repository_key", "Take the missing full backups with the new encryption key")
     assert taken[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ pgbackrest_backup_timeout }}"
     first = yaml.safe_load((PLAYBOOKS / "tasks/common/take_first_backup.yml").read_text())[0]
-    assert first[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ pgbackrest_backup_timeout | default(86400) }}"
+    assert first[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
 
 
 def test_a_key_rotation_needs_repository_hosts_with_a_key(tmp_path: Path) -> None:

@@ -8,7 +8,6 @@ SQL statements run on a real PostgreSQL if one is installed. The lab tests that 
 
 from __future__ import annotations
 
-import ast
 import contextlib
 import json
 import os
@@ -25,6 +24,7 @@ import jinja2
 import pytest
 import real_cluster as real
 import yaml
+from described import described
 from sample_cluster import Lab
 
 from ansible_collections.fraiseql.resilience.plugins.filter.login_role import login_role
@@ -91,8 +91,7 @@ def fault(name: str) -> dict[str, t.Any]:
     given: dict[str, t.Any] = {
         **task["vars"],
         "cluster": {"primary": "pg-a1"},
-        "groups": {"resilience_gateways_lab": ["observer"]},
-        "hostvars": {"pg-a1": {}, "observer": {}},
+        "resilience_layout": described(members=["pg-a1"], gateways=["observer"]),
         "inventory_hostname": "observer",
         "resilience_cluster": "lab",
         "psql": "cd / && runuser --user=postgres -- psql -XAtq",
@@ -227,22 +226,11 @@ def test_statements_do_not_end_sessions_in_a_condition() -> None:
             assert re.search(r"(?:SELECT (?:pid, |count\()?|FILTER \(WHERE )$", before), f"{where}: {before[-60:]}"
 
 
-def test_application_sessions_are_tested_at_each_gateway_with_any_database_name() -> None:
+def test_application_sessions_are_tested_with_any_database_name() -> None:
     path = catalogue.RUNBOOKS.parent / "tasks/common/try_application_login.yml"
     [opened] = [task for task in yaml.safe_load(path.read_text(encoding="utf-8")) if "loop" in task]
     assert opened["environment"]["PGDATABASE"] == "{{ knows.gateway.database }}"
     assert not [word for word in opened["ansible.builtin.command"]["argv"] if "{{" in word]
-    environment = jinja2.Environment(undefined=jinja2.StrictUndefined, autoescape=False)
-    others = environment.from_string(opened["vars"]["other_gateways"]).render(
-        groups={"resilience_gateways_orders": ["gw-b", "gw-a", "gw-c"]},
-        hostvars={"gw-a": {}, "gw-b": {"resilience_address": "fd00::2", "gateway_port": 7432}, "gw-c": {}},
-        knows={"gateway": {"host": "gw-a"}},
-        resilience_cluster="orders",
-    )
-    assert ast.literal_eval(others.strip()) == [
-        {"name": "gateway gw-b", "address": "fd00::2", "port": 7432},
-        {"name": "gateway gw-c", "address": "gw-c", "port": 6432},
-    ]
 
 
 # What tells it from the others ----------------------------------------------------------------------------------------

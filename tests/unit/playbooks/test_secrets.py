@@ -65,11 +65,16 @@ def play_on_member(
 ) -> subprocess.CompletedProcess[str]:
     (folder / "group_vars/orders").mkdir(parents=True, exist_ok=True)
     (folder / "group_vars/orders/secrets.yml").write_text(secrets)
-    play = {"hosts": "orders", "gather_facts": False, **play}
+    play = {"hosts": "pg-a1", "gather_facts": False, **play}
     (folder / "play.yml").write_text(yaml.safe_dump([play]))
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    orders = {"hosts": {"pg-a1": {"resilience_region": "a"}}, "vars": {**local, "resilience_cluster": "orders"}}
-    groups = {"orders": orders, "members": {"hosts": {"pg-a1": {}}}}
+    orders: dict[str, t.Any] = {
+        "hosts": {"pg-a1": {"resilience_region": "a"}},
+        "vars": {**local, "resilience_cluster": "orders"},
+    }
+    groups = {"orders": orders, **{name: {"hosts": {"pg-a1": {}}} for name in ("members", "gateways", "observers")}}
+    groups["repositories"] = {"hosts": {"repo": {}}}
+    orders["hosts"]["repo"] = {"resilience_region": "a"}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"children": groups}}))
     return played(folder, "play.yml", *options, **environment)
 
@@ -96,10 +101,10 @@ def test_secrets_come_from_ansible_vault(tmp_path: Path) -> None:
 
 def test_the_end_of_a_failover_needs_no_secrets(tmp_path: Path) -> None:
     """After a disaster, their vault may not answer."""
-    judged = yaml.safe_load((TOP / "playbooks/tasks/common/judge.yml").read_text(encoding="utf-8"))
-    read = {"ansible.builtin.debug": {"msg": "{{ resilience_objectives.rto_seconds }} s"}}
+    seconds = "{{ lookup('fraiseql.resilience.layout').objectives.rto_seconds }} s"
+    read = {"ansible.builtin.debug": {"msg": seconds}}
     lost = {"VAULT_ADDR": "http://127.0.0.1:1", "VAULT_TOKEN": "none", "ANSIBLE_HASHI_VAULT_RETRIES": "0"}
-    ended = play_on_member(tmp_path, {"tasks": [judged[0], read]}, example("yaml", "vault_kv2_get"), **lost)
+    ended = play_on_member(tmp_path, {"tasks": [read]}, example("yaml", "vault_kv2_get"), **lost)
     assert ended.returncode == 0 and "3600 s" in ended.stdout, ended.stdout
 
 

@@ -40,7 +40,7 @@ def test_the_status_comes_from_an_observer_that_could_read_the_cluster(tmp_path:
         {
             "hosts": "localhost",
             "gather_facts": False,
-            "vars": {**answer["vars"], "resilience_cluster": name, "status_hosts": {"observers": list(told)}},
+            "vars": {**answer["vars"], "resilience_cluster": name, "resilience_layout": {"observers": list(told)}},
             "tasks": [write],
         }
         for name, (told, _counts) in CLUSTERS.items()

@@ -42,12 +42,12 @@ def said(folder: Path, asserted: dict[str, t.Any], cases: t.Iterable[dict[str, t
     }
     plays.append({"hosts": "gw-a", "gather_facts": False, "tasks": [write]})
     hosts = ("gw-a", "gw-b", "pg-a1", "pg-b1")
+    known = {"resilience_cluster": "orders", "resilience_layout": {"gateways": ["gw-a", "gw-b"]}}
     inventory = {
         "all": {
             "vars": {"ansible_connection": "local", "ansible_python_interpreter": sys.executable},
             "children": {
-                "orders": {"hosts": {host: {} for host in hosts}, "vars": {"resilience_cluster": "orders"}},
-                "resilience_gateways_orders": {"hosts": {"gw-b": {}, "gw-a": {}}},
+                "orders": {"hosts": {host: {} for host in hosts}, "vars": known},
             },
         }
     }
@@ -148,5 +148,5 @@ def test_a_cluster_without_gateways_gets_the_steps_by_hand(moves: dict[str, t.An
     [heard] = [task for task in tasks(moves["block"]) if "Check that a switchover is possible" in task["name"]]
     cluster = {"primary": "pg-a1", "members": [{"name": "pg-a2", "receiving_from": "pg-a1"}]}
     known = {**moves["vars"], "cluster": cluster}
-    refused, accepted = said(tmp_path, heard, [{**known, "resilience_cluster": "without"}, known])
+    refused, accepted = said(tmp_path, heard, [{**known, "resilience_layout": {"gateways": []}}, known])
     assert "pg_promote()" in refused and accepted == ""

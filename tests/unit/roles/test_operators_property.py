@@ -49,7 +49,7 @@ OWN = re.compile(
     r"|/etc/postgresql-common/createcluster\.d/resilience\.conf"
 )
 #: Directories that the survey checks completely: the member's PostgreSQL cluster, and repository 1.
-SERVER = re.compile(r"\{\{ __(postgresql|replication|patroni)_config \}\}/")
+SERVER = re.compile(r"\{\{ resilience_host\.postgresql\.config \}\}/")
 #: Variables with a path, and why nothing can be lost there.
 NAMED = {
     "{{ backup_metrics_directory }}": "created if it is missing",
@@ -84,7 +84,7 @@ NAMED = {
 }
 #: Variables with different names in the survey and in the roles.
 SAME = {
-    "{{ tls_directory }}/{{ item.name }}": "{{ __resilience_tls }}/host.key",
+    "{{ tls_directory }}/{{ item.name }}": "{{ resilience_host.tls.key }}",
     "{{ verification_directory }}": VARIABLES["__resilience_places"]["verification"][0],
 }
 
@@ -149,14 +149,3 @@ def test_each_surveyed_role_passes_its_name() -> None:
             if dependency["role"].endswith(".cluster"):
                 part = dependency.get("vars", {}).get("__resilience_part", "")
                 assert part == (role.name if role.name in surveyed else ""), role.name
-
-
-def test_the_survey_checks_the_default_ports_of_the_roles() -> None:
-    text = (ROLES / "cluster/vars/main.yml").read_text(encoding="utf-8")
-    defaults: dict[str, t.Any] = {}
-    for role in MANAGED:
-        if (role / "defaults/main.yml").exists():
-            defaults.update(yaml.safe_load((role / "defaults/main.yml").read_text(encoding="utf-8")) or {})
-    said = re.findall(r"(\w+_port) \| default\((\d+)\)", text)
-    assert said
-    assert {name: int(port) for name, port in said} == {name: defaults[name] for name, _port in said}

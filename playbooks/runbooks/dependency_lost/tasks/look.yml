@@ -7,14 +7,12 @@
 
 - name: look | Wait until the external services answer each host of the application
   ansible.builtin.uri:
-    url: >-
-      http://{{ hostvars[item].resilience_address | default(item) | regex_replace('^(.*:.*)$', '[\1]') }}:{{
-      hostvars[item].health_port | default(8008) }}/healthz
+    url: "{{ resilience_layout.hosts[item].agent }}/healthz"
     # -1 means no answer. The next task reports it.
     status_code: [-1, 200, 503]
     timeout: 5
     use_proxy: false
-  loop: "{{ groups['resilience_applications_' ~ resilience_cluster] }}"
+  loop: "{{ resilience_layout.applications }}"
   register: agents
   # Waiting does not help if the agent is lost, or has no such check.
   until: >-

@@ -3,17 +3,15 @@
 # name (database/user), the seconds of the longest wait, whether that is too long, its target (primary or standbys), and its name there.
 - name: look | Read the PgBouncer pools of each gateway
   ansible.builtin.uri:
-    url: "http://{{ place | regex_replace('^(.*:.*)$', '[\\1]') }}:{{ hostvars[gateway].health_port | default(8008) }}/healthz"
+    url: "{{ resilience_layout.hosts[gateway].agent }}/healthz"
     status_code: [200, 503]
     return_content: true
     timeout: 5
     # The observer may use a proxy for the internet. That proxy cannot reach the gateways.
     use_proxy: false
-  loop: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort }}"
+  loop: "{{ resilience_layout.gateways }}"
   loop_control:
     loop_var: gateway
-  vars:
-    place: "{{ hostvars[gateway].resilience_address | default(gateway) }}"
   register: gateways_asked
   check_mode: false
 
@@ -40,7 +38,7 @@
       {%- for pool in (one.content | from_json).checks['pgbouncer:waiting'] | default([]) -%}
       {%- set seen = {'gateway': one.gateway, 'name': pool.componentId, 'seconds': pool.observedValue,
                       'waits': pool.status != 'pass', 'said': pool.output, 'leads_to': 'primary', 'there': pool.componentId} -%}
-      {%- for database in hostvars[one.gateway].gateway_readonly_databases | default([])
+      {%- for database in resilience_layout.hosts[one.gateway].settings.gateway_readonly_databases
           if pool.componentId.startswith(database ~ '_readonly/') -%}
       {%- set role = pool.componentId[(database ~ '_readonly/') | length:] -%}
       {%- set _ = seen.update({'leads_to': 'standbys', 'there': database ~ '/' ~ role}) -%}

@@ -28,7 +28,7 @@
   when: archive.stdout == '0'
   vars:
     next_timeline: "{{ cluster.timeline + 1 }}"
-    gateways: "{{ groups['resilience_gateways_' ~ resilience_cluster] | default([]) | sort }}"
+    gateways: "{{ resilience_layout.gateways }}"
     # The observer's probe uses this gateway.
     gateway: "{{ gateways | first }}"
     token: "{{ hostvars.localhost.resilience_evidence.opened_ns }}"
@@ -91,7 +91,7 @@
     # If the old primary met the other timeline at its first start, it finds the new one at its second.
     - name: timeline_renewed | Wait until every repository has the new timeline
       fraiseql.resilience.pgbackrest_stanza:
-        stanza: "{{ resilience_stanza | default(resilience_cluster) }}"
+        stanza: "{{ resilience_layout.stanza }}"
         state: checked
       delegate_to: "{{ plan.candidate | default(inventory_hostname) }}"
 

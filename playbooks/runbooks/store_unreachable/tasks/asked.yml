@@ -8,8 +8,8 @@
       {{ resilience_cluster }} has no repository in an object store (pgbackrest_s3_endpoint), so this runbook does not apply
     next_step: run the runbook repository_lost if the repository host does not answer, else the runbook archiving_fails
   vars: &store
-    endpoint: "{{ hostvars[cluster.primary].pgbackrest_s3_endpoint | default('', true) }}"
-    endpoint_port: "{{ hostvars[cluster.primary].pgbackrest_s3_port | default(443) | int }}"
+    endpoint: "{{ (resilience_layout.repositories | last).endpoint | default('') }}"
+    endpoint_port: "{{ (resilience_layout.repositories | last).port }}"
 
 - name: asked | Test whether the object store answers the primary
   vars: *store

@@ -9,9 +9,9 @@ __patroni_theirs: >-
   {{ __patroni_read.stdout_lines[1] | b64decode | from_yaml if not __patroni_is_new else __patroni_record.patroni | combine({
        'name': inventory_hostname,
        'restapi': {'listen': '%s:%s' | format(patroni_listen_address, patroni_rest_port),
-                   'connect_address': '%s:%s' | format(__resilience_place, patroni_rest_port)},
+                   'connect_address': '%s:%s' | format(resilience_host.place, patroni_rest_port)},
        'postgresql': {'listen': '*:%s' | format(resilience_postgresql_port),
-                      'connect_address': '%s:%s' | format(__resilience_place, resilience_postgresql_port)}}, recursive=true) }}
+                      'connect_address': '%s:%s' | format(resilience_host.place, resilience_postgresql_port)}}, recursive=true) }}
 __patroni_authorization: >-
   {{ 'Basic ' ~ ('%(username)s:%(password)s' % __patroni_theirs.restapi.authentication) | b64encode
      if __patroni_theirs.restapi.authentication | default(none) else '' }}

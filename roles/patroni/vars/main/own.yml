@@ -1,74 +1,64 @@
 ---
 # The configuration of a Patroni that the collection sets up.
-__patroni_etcd: "{{ groups[resilience_etcd_group] | default([]) | select('in', groups[resilience_cluster]) }}"
-__patroni_etcd_hosts: >-
-  {%- set hosts = [] -%}
-  {%- for host in __patroni_etcd -%}
-  {%- set address = hostvars[host].resilience_address | default(host) -%}
-  {%- set _ = hosts.append(('[' ~ address ~ ']' if ':' in address else address) ~ ':' ~ (etcd_client_port | default(2379))) -%}
-  {%- endfor -%}
-  {{ hosts }}
-__patroni_tls: "{{ __resilience_tls }}"
-# failsafe_mode: if etcd fails, the primary continues as long as all members answer it.
-# primary_start_timeout: if the primary crashes, Patroni fails over at once and does not try to restart it.
-__patroni_shared_own: >-
-  {{ {'ttl': patroni_ttl_seconds | int,
-      'loop_wait': patroni_loop_wait_seconds | int,
-      'retry_timeout': patroni_retry_timeout_seconds | int,
-      'maximum_lag_on_failover': patroni_maximum_lag_bytes | int,
-      'check_timeline': true,
-      'failsafe_mode': true,
-      'primary_start_timeout': 0,
-      'synchronous_mode': resilience_protection != 'async',
-      'synchronous_mode_strict': resilience_protection == 'sync_strict',
-      'slots': dict(__patroni_receivers | product([{'type': 'physical'}])),
-      'postgresql': {'use_pg_rewind': true, 'use_slots': true, 'parameters': __patroni_parameters}} }}
+
+# Patroni's dynamic configuration.
+__patroni_shared_own:
+  ttl: "{{ patroni_ttl_seconds | int }}"
+  loop_wait: "{{ patroni_loop_wait_seconds | int }}"
+  retry_timeout: "{{ patroni_retry_timeout_seconds | int }}"
+  maximum_lag_on_failover: "{{ patroni_maximum_lag_bytes | int }}"
+  check_timeline: true
+  # If etcd fails, the primary continues as long as all members answer it.
+  failsafe_mode: true
+  # If the primary crashes, Patroni fails over at once and does not try to restart it.
+  primary_start_timeout: 0
+  synchronous_mode: "{{ resilience_protection != 'async' }}"
+  synchronous_mode_strict: "{{ resilience_protection == 'sync_strict' }}"
+  slots: "{{ dict(__patroni_receivers | product([{'type': 'physical'}])) }}"
+  postgresql: {use_pg_rewind: true, use_slots: true, parameters: "{{ __patroni_parameters }}"}
 # How a member logs in to another one.
 __patroni_login:
-  username: "{{ resilience_replication_user ~ __resilience_turn }}"
+  username: "{{ resilience_host.logins.replication }}"
   password: "{{ resilience_replication_password }}"
   sslmode: verify-full
-  sslrootcert: "{{ __patroni_tls }}/ca.crt"
+  sslrootcert: "{{ resilience_host.tls.ca }}"
 # The member's own configuration, /etc/patroni/config.yml.
 __patroni_own:
   scope: "{{ resilience_cluster }}"
   name: "{{ inventory_hostname }}"
   etcd3:
-    hosts: "{{ __patroni_etcd_hosts }}"
+    hosts: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.etcd, '{place}:{etcd_client_port}') }}"
     protocol: https
-    cacert: "{{ __patroni_tls }}/ca.crt"
-    cert: "{{ __patroni_tls }}/host.crt"
-    key: "{{ __patroni_tls }}/host.key"
+    cacert: "{{ resilience_host.tls.ca }}"
+    cert: "{{ resilience_host.tls.cert }}"
+    key: "{{ resilience_host.tls.key }}"
     username: patroni
     password: "{{ __resilience_patroni_password }}"
   restapi:
     listen: "{{ patroni_listen_address }}:{{ patroni_rest_port }}"
-    connect_address: "{{ __resilience_place }}:{{ patroni_rest_port }}"
-    certfile: "{{ __patroni_tls }}/host.crt"
-    keyfile: "{{ __patroni_tls }}/host.key"
-    cafile: "{{ __patroni_tls }}/ca.crt"
+    connect_address: "{{ resilience_host.place }}:{{ patroni_rest_port }}"
+    certfile: "{{ resilience_host.tls.cert }}"
+    keyfile: "{{ resilience_host.tls.key }}"
+    cafile: "{{ resilience_host.tls.ca }}"
     # Anyone may read. A change needs a certificate of the hosts' authority, and the address of a member.
     verify_client: optional
-    allowlist: >-
-      {%- set found = [] -%}
-      {%- for host in __patroni_members -%}{%- set _ = found.append(hostvars[host].resilience_address | default(host)) -%}{%- endfor -%}
-      {{ found }}
+    allowlist: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members, '{address}') }}"
   ctl:
-    certfile: "{{ __patroni_tls }}/host.crt"
-    keyfile: "{{ __patroni_tls }}/host.key"
-    cacert: "{{ __patroni_tls }}/ca.crt"
+    certfile: "{{ resilience_host.tls.cert }}"
+    keyfile: "{{ resilience_host.tls.key }}"
+    cacert: "{{ resilience_host.tls.ca }}"
   # Initial dynamic configuration. Patroni writes it to etcd when it takes over the cluster.
   bootstrap:
     dcs: "{{ __patroni_shared }}"
   postgresql:
-    listen: "{{ postgresql_listen_addresses | default('*') }}:{{ resilience_postgresql_port }}"
-    connect_address: "{{ __resilience_place }}:{{ resilience_postgresql_port }}"
+    listen: "{{ resilience_host.settings.postgresql_listen_addresses }}:{{ resilience_postgresql_port }}"
+    connect_address: "{{ resilience_host.place }}:{{ resilience_postgresql_port }}"
     use_unix_socket: true
     # The certificates are not valid for localhost.
     use_unix_socket_repl: true
-    data_dir: "{{ __patroni_data }}"
-    config_dir: "{{ __patroni_config }}"
-    bin_dir: "/usr/lib/postgresql/{{ __patroni_version }}/bin"
+    data_dir: "{{ resilience_host.postgresql.data }}"
+    config_dir: "{{ resilience_host.postgresql.config }}"
+    bin_dir: "{{ resilience_host.postgresql.bin }}"
     pgpass: /var/lib/fraiseql-resilience/patroni.pgpass
     authentication:
       superuser: {username: postgres}
@@ -84,7 +74,7 @@ __patroni_own:
       # Debian's own tools expect the log here.
       logging_collector: "on"
       log_directory: /var/log/postgresql
-      log_filename: "postgresql-{{ __patroni_version }}-{{ resilience_postgresql_cluster_name }}.log"
+      log_filename: "postgresql-{{ resilience_host.postgresql.version }}-{{ resilience_postgresql_cluster_name }}.log"
   tags:
     nofailover: "{{ __patroni_is_remote }}"
     nosync: "{{ __patroni_is_remote }}"

@@ -14,6 +14,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from described import described
 from sample_cluster import KINDS, Lab, Standing
 
 from ansible_collections.fraiseql.resilience.plugins.action import detection_info as action
@@ -27,6 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.status_rules import Finding, Status
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import detection_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fencing import Agent
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.observed import Inventory
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
 Result = dict[str, t.Any]
@@ -36,8 +38,8 @@ GIVEN: Result = {
     "descriptor": "/observer.json",
 }  # fmt: skip
 GROUPS = {
-    "orders": list(KINDS),
-    "members": ["pg-a1", "pg-a2", "pg-b1", "pg-of-others"],
+    "etcd": [],
+    "members": ["pg-a1", "pg-a2", "pg-b1"],
     "gateways": ["observer"],
     "observers": ["observer"],
     "repositories": ["repo-a"],
@@ -45,10 +47,10 @@ GROUPS = {
 }
 
 
-def inventory(**variables: Result) -> action.Inventory:
-    """``variables``: by host name with underscores, the host's variables. Every host knows its cluster."""
-    hosts = {host: {"resilience_cluster": "orders", **variables.get(host.replace("-", "_"), {})} for host in KINDS}
-    return action.Inventory({"groups": GROUPS, "hostvars": hosts, "inventory_hostname": "observer"})
+def inventory(**variables: Result) -> Inventory:
+    """``variables``: by host name with underscores, the host's variables."""
+    hosts = {host: variables.get(host.replace("-", "_"), {}) for host in KINDS}
+    return Inventory(described(hosts, **GROUPS), "observer")
 
 
 # The inventory --------------------------------------------------------------------------------------------------------
@@ -92,18 +94,16 @@ def test_prometheus_is_asked_if_the_cluster_has_monitoring() -> None:
     assert found["tls"]["cert"] == "/etc/fraiseql-resilience/tls/host.crt"
 
 
-def test_groups_can_have_other_names_but_the_cluster_must_exist() -> None:
-    hosts = {host: {"resilience_cluster": "orders", "resilience_members_group": "dbs"} for host in KINDS}
-    groups = {**GROUPS, "dbs": ["pg-a1"]}
-    found = action.Inventory({"groups": groups, "hostvars": hosts, "inventory_hostname": "observer"})
-    assert [host for host, kinds in found.kinds.items() if "member" in kinds] == ["pg-a1"]
-    with pytest.raises(InputError, match="is not the name of a group"):
-        action.Inventory({"groups": GROUPS, "hostvars": {"observer": {}}, "inventory_hostname": "observer"})
+def test_the_observer_must_be_in_the_group_of_its_cluster() -> None:
+    with pytest.raises(InputError, match="is not the name of its group"):
+        Inventory(described(), "stranger")
 
 
 def test_only_members_have_fence_agents() -> None:
     lab = {"resilience_fence_agent": {"path": "fence_lab", "options": {"plug": "lab-pg-a1", "port": 7}}}
-    found = inventory(pg_a1=lab, repo_a=lab, pg_a2={"resilience_fence_agent": None}).fence_agents()
+    found = inventory().fence_agents(
+        {"pg-a1": lab, "repo-a": lab, "pg-a2": {"resilience_fence_agent": None}, "pg-b1": {}}
+    )
     assert found == {"pg-a1": Agent("fence_lab", {"plug": "lab-pg-a1", "port": "7"})}
 
 
@@ -208,7 +208,8 @@ class Looking(action.ActionModule):
 
     def watched(self, hosts: Result | None = None, **given: t.Any) -> Result:
         books, _left_out = action.runbooks(catalogue.RUNBOOKS)
-        return self._watched({**GIVEN, **given}, books, inventory(**(hosts or {})), {})
+        hostvars = {host: (hosts or {}).get(host.replace("-", "_"), {}) for host in KINDS}
+        return self._watched({**GIVEN, **given}, books, inventory(), {"hostvars": hostvars})
 
 
 @pytest.fixture(autouse=True)

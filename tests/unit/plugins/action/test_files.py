@@ -153,6 +153,13 @@ def test_check_mode_names_every_file_and_creates_none(play: Play) -> None:
     assert not (play.folder / "there").exists()
 
 
+def test_the_diff_shows_configuration_but_only_names_a_bundled_program(play: Play) -> None:
+    play.files.append({"dest": "/usr/local/lib/fraiseql-resilience/no_such.py", "content": "a line of the program"})
+    said = play("--check", "--diff")
+    assert "+at = 1" in said and "no_such.py: as in the collection" in said, said
+    assert "a line of the program" not in said
+
+
 def test_check_mode_works_before_a_package_creates_the_owner(play: Play) -> None:
     for file in play.files[1:]:
         file.update(owner="no_such_user", group="no_such_group")

@@ -12,16 +12,16 @@ import types
 import typing as t
 
 import pytest
+from described import described
 
 from ansible_collections.fraiseql.resilience.plugins.action import restore_plan_info
 
 VARIABLES = {
     "resilience_cluster": "orders",
-    "groups": {"resilience_members_orders": ["pg-a1", "pg-b1"], "resilience_repositories_orders": ["repo-a", "repo-b"]},
-    "hostvars": {
-        "pg-a1": {"resilience_region": 1}, "pg-b1": {"resilience_region": 2}, "repo-a": {"resilience_region": 1},
-        "repo-b": {"resilience_region": 2},
-    },
+    "resilience_layout": described(
+        {"pg-a1": {"resilience_region": 1}, "pg-b1": {"resilience_region": 2}, "repo": {"resilience_region": 1}},
+        members=["pg-a1", "pg-b1"],
+    ),
 }  # fmt: skip
 MEMBERS = [{"name": "pg-a1", "region": 1, "standing": "unseen"}, {"name": "pg-b1", "region": 2, "standing": "unseen"}]
 

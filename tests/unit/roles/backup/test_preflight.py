@@ -76,6 +76,6 @@ def test_the_service_sees_pgbackrests_lock_files() -> None:
 def test_retention_is_by_time_in_each_repository() -> None:
     """The role pgbackrest writes the settings with which the test of a real pgBackRest keeps 30 days."""
     lines = (TOP / "roles/pgbackrest/templates/pgbackrest.conf.j2").read_text().splitlines()
-    days = "{{ resilience_objectives.retention_days }}"
+    days = "{{ resilience_layout.objectives.retention_days }}"
     wanted = {"repo{{ repo }}-retention-full-type=time", f"repo{{{{ repo }}}}-retention-full={days}"}
     assert {line for line in lines if "-retention-" in line} == wanted

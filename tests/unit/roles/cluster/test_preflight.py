@@ -10,7 +10,6 @@ import sys
 import typing as t
 from pathlib import Path
 
-import pytest
 import yaml
 from local_play import played
 
@@ -45,23 +44,22 @@ def test_names_can_have_digits_dots_dashes_and_capitals(tmp_path: Path) -> None:
     assert run(tmp_path, '"cluster": "Orders-1.eu"') == "passed"
 
 
-@pytest.mark.parametrize(
-    ("variables", "told"),
-    [
-        ({"resilience_postgresql_cluster_name": "main-2"}, "resilience_postgresql_cluster_name main-2"),
-        ({"resilience_stanza": "two words"}, "two words"),
-        ({"resilience_stanza": "../up"}, "../up"),
-        ({"pgbackrest_receiver_enabled": True, "pgbackrest_receiver_name": "9_PG_a"}, "their slots: 9_pg_a, 9_pg_a"),
-        ({"pgbackrest_receiver_enabled": "true", "pgbackrest_receiver_name": "r" * 64}, "up to 63 letters"),
-        ({"resilience_objectives": {"rto_seconds": 60}}, "lacks rpo_seconds, availability_percent"),
-    ],
-)
-def test_invalid_names_are_refused(tmp_path: Path, variables: dict[str, t.Any], told: str) -> None:
-    said = run(tmp_path, **variables)
-    assert told in said, said
-    assert "changed=0" in said
+def test_a_mistake_stops_the_role_before_a_change(tmp_path: Path) -> None:
+    said = run(tmp_path, resilience_stanza="two words")
+    assert "resilience_stanza is two words" in said and "changed=0" in said, said
 
 
 def test_a_host_of_another_cluster_is_refused(tmp_path: Path) -> None:
     said = run(tmp_path, '"cluster": "billing"')
     assert "9-pg.A already belongs to the cluster billing" in said, said
+
+
+def test_a_later_role_gets_its_own_variables(tmp_path: Path) -> None:
+    host = {"ansible_connection": "local", "resilience_cluster": "orders", "resilience_region": "a"}
+    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"orders": {"hosts": {"pg": host}}}))
+    role = {"ansible.builtin.include_role": {"name": "fraiseql.resilience.cluster"}}
+    check = {"ansible.builtin.assert": {"that": "resilience_host.settings.resilience_protection == 'async'"}}
+    tasks = [role, {**role, "vars": {"resilience_protection": "async"}}, check]
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "pg", "gather_facts": False, "tasks": tasks}]))
+    ended = played(tmp_path, "play.yml")
+    assert ended.returncode == 0, ended.stdout

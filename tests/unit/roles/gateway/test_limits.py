@@ -11,6 +11,7 @@ import typing as t
 from pathlib import Path
 
 import yaml
+from described import described
 from local_play import played
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/gateway"
@@ -30,9 +31,8 @@ def test_limits_with_which_clients_would_fail_are_named(tmp_path: Path) -> None:
     known = yaml.safe_load((ROLE / "defaults/main.yml").read_text(encoding="utf-8"))
     own = yaml.safe_load((ROLE / "vars/main.yml").read_text(encoding="utf-8"))
     shared = {
-        "resilience_cluster": "all", "resilience_members_group": "members", "resilience_gateways_group": "gateways",
-        "resilience_postgresql_port": 5432, "ansible_connection": "local", "ansible_python_interpreter": sys.executable,
-        "resilience_applications_group": "applications",
+        "resilience_layout": described(members=["pg-a1"], gateways=["gate"]), "resilience_postgresql_port": 5432,
+        "ansible_connection": "local", "ansible_python_interpreter": sys.executable,
     }  # fmt: skip
     groups = {"members": {"hosts": {"pg-a1": {}}}, "gateways": {"hosts": {"gate": {}}}}
     (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": shared, "children": groups}}))

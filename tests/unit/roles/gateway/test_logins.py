@@ -21,6 +21,7 @@ import local_port
 import pytest
 import tls_server
 import yaml
+from described import of_host
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.modules.postgresql_accounts import act
@@ -38,7 +39,7 @@ USERS = [PROBE, {"name": APP, "password": 'in"k'}]
 LOOKUP = 'look"ing'
 
 
-def template(name: str, **values: t.Any) -> str:
+def template(name: str, tls: Path, **values: t.Any) -> str:
     """Return a file of the role with its default values."""
     environment = jinja2.Environment(trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
     environment.tests["match"] = lambda text, pattern: re.match(pattern, text)
@@ -47,7 +48,7 @@ def template(name: str, **values: t.Any) -> str:
     given = {
         **defaults,
         "ansible_managed": "",
-        "__resilience_turn": "",
+        **of_host("obs", tls_directory=str(tls)),
         "gateway_readonly_databases": ["reports"],
         **values,
     }
@@ -69,9 +70,7 @@ class Gateway:
     def configure(self, *, asks: bool) -> None:
         words: dict[str, t.Any] = dict.fromkeys(("gateway_primary_port", "gateway_readonly_port"), self.server.port)
         words["__gateway_tracked"] = ["default_transaction_read_only"] if self.asks else []
-        self.write(
-            "pgbouncer.ini", template("pgbouncer.ini.j2", __gateway_asks=asks, __resilience_tls=self.folder, **words)
-        )
+        self.write("pgbouncer.ini", template("pgbouncer.ini.j2", self.folder, __gateway_asks=asks, **words))
         self.write(
             "listen.ini", f"listen_addr = 127.0.0.1\nlisten_port = {self.port}\nunix_socket_dir = {self.folder}\n"
         )
@@ -95,7 +94,7 @@ class Gateway:
             assert said.returncode == 0, said.stderr
             lines = said.stdout.splitlines()
         words = {"__gateway_secrets": {"stdout_lines": lines}, "__resilience_lookup_password": LOOKUP}
-        self.write("userlist.txt", template("userlist.txt.j2", **words))
+        self.write("userlist.txt", template("userlist.txt.j2", self.folder, **words))
         return (self.folder / "userlist.txt").read_text(encoding="utf-8")
 
     def start(self) -> None:

@@ -39,7 +39,6 @@ def rendered(
     folder: Path,
     variables: t.Mapping[str, t.Any],
     *,
-    debian: str = "13",
     limit: str = "all",
     tasks_from: str = "",
     **of_host: t.Any,
@@ -68,7 +67,6 @@ def rendered(
     children = {name: {"hosts": {host: {} for host in members}} for name, members in groups.items()}
     inventory = {"all": {"vars": everywhere, "children": {CLUSTER: {"hosts": hosts}, **children}}}
     tasks: list[dict[str, t.Any]] = [
-        {"ansible.builtin.set_fact": {"distribution_major_version": debian, "cacheable": True}},
         {
             "ansible.builtin.include_role": {
                 "name": ROLE,

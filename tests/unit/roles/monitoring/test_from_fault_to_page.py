@@ -241,8 +241,9 @@ def monitoring(site: Site) -> None:
         "monitoring_receivers": [{"kind": "webhook", "severities": ["sev1", "sev2", "sev3"], "url": site.told.url}],
     }
     told = {host: {"resilience_address": address} for host, address in ADDRESSES.items()}
-    # The PostgreSQL exporter of Debian 12 refuses the arguments for Debian 13.
-    files = loopback.rendered(site.folder / "ansible", variables, debian="12", **told)
+    files = loopback.rendered(
+        site.folder / "ansible", {**variables, "__monitoring_exporter": {"stdout": "0.11"}}, **told
+    )
     for host, texts in files.items():
         own = site.folder / host
         own.mkdir()

@@ -274,39 +274,47 @@ def test_a_password_with_special_characters_reaches_the_exporter(files: loopback
     assert "/etc/default/prometheus-postgres-exporter" not in files[loopback.REPOSITORY]
 
 
-#: Variables, Debian's version, and the reason why the role refuses them.
+#: Variables, and the reason why the role refuses them.
 REFUSED = [
-    ({"monitoring_receivers": [MAIL]}, "13", "in monitoring_receivers: sev1, sev2"),
-    ({"monitoring_receivers": []}, "13", "in monitoring_receivers: sev1, sev2, sev3"),
-    ({"monitoring_watchdog_url": ""}, "13", "monitoring_watchdog_url is missing"),
-    ({"monitoring_receivers": [WEBHOOK, {**MAIL, "smarthost": ""}]}, "13", "mail needs smarthost"),
-    ({"monitoring_receivers": [WEBHOOK, MAIL, TEAMS]}, "12", "teams needs Alertmanager"),
-    ({"monitoring_receivers": [WEBHOOK, MAIL, {**NTFY, "name": ""}]}, "13", "ntfy needs name"),
-    ({"monitoring_receivers": [WEBHOOK, MAIL, NTFY], "responder_port": 0}, "13", "ntfy needs the responder"),
-    ({"monitoring_receivers": [{**WEBHOOK, "step": 2}, MAIL]}, "13", "in monitoring_receivers: sev1, sev2"),
+    ({"monitoring_receivers": [MAIL]}, "in monitoring_receivers: sev1, sev2"),
+    ({"monitoring_receivers": []}, "in monitoring_receivers: sev1, sev2, sev3"),
+    ({"monitoring_watchdog_url": ""}, "monitoring_watchdog_url is missing"),
+    ({"monitoring_receivers": [WEBHOOK, {**MAIL, "smarthost": ""}]}, "mail needs smarthost"),
+    ({"monitoring_receivers": [WEBHOOK, MAIL, {**NTFY, "name": ""}]}, "ntfy needs name"),
+    ({"monitoring_receivers": [WEBHOOK, MAIL, NTFY], "responder_port": 0}, "ntfy needs the responder"),
+    ({"monitoring_receivers": [{**WEBHOOK, "step": 2}, MAIL]}, "in monitoring_receivers: sev1, sev2"),
     (
         {"monitoring_receivers": [*RECEIVERS, {**WEBHOOK, "step": 2}]},
-        "13",
         "both escalate alerts of severity sev1.",
     ),
     (
         {"resilience_severities": {"sev1": {"response_seconds": "5m"}, "sev4": {}}},
-        "13",
         "sev1.response_seconds=5m, sev4",
     ),
-    ({"monitoring_backup_age_seconds": {"2": 9}}, "13", "monitoring_backup_age_seconds lacks repository 1"),
+    ({"monitoring_backup_age_seconds": {"2": 9}}, "monitoring_backup_age_seconds lacks repository 1"),
 ]
 
 
 @pytest.mark.slow
 def test_a_configuration_that_would_lose_pages_is_refused(tmp_path: Path) -> None:
     """Each case is an observer of its own, so that one start of Ansible tests all."""
-    hosts = {f"case-{place}": {**given, "debian": debian} for place, (given, debian, _said) in enumerate(REFUSED)}
+    hosts = {f"case-{place}": given for place, (given, _said) in enumerate(REFUSED)}
     with pytest.raises(loopback.Refused) as refused:
-        loopback.rendered(tmp_path, SITE, debian="{{ debian }}", limit="case-*", **hosts)
-    for host, (_given, _debian, said) in zip(hosts, REFUSED, strict=True):
+        loopback.rendered(tmp_path, SITE, limit="case-*", **hosts)
+    for host, (_given, said) in zip(hosts, REFUSED, strict=True):
         [line] = [line for line in str(refused.value).splitlines() if line.startswith(f"fatal: [{host}]")]
         assert said in line
+
+
+@pytest.mark.slow
+def test_teams_is_refused_with_an_old_alertmanager(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    stand_in = tmp_path / "prometheus-alertmanager"
+    stand_in.write_text("#!/bin/sh\necho 'alertmanager, version 0.25.0 (branch: debian/sid)'\n")
+    stand_in.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    variables = {**SITE, "monitoring_receivers": [WEBHOOK, MAIL, TEAMS]}
+    with pytest.raises(loopback.Refused, match=r"teams needs Alertmanager 0\.28, but \S+ has 0\.25\.0"):
+        loopback.rendered(tmp_path, variables, limit=loopback.OBSERVER, tasks_from="receivers.yml")
 
 
 @pytest.mark.slow

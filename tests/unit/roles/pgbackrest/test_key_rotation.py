@@ -25,6 +25,7 @@ from pathlib import Path
 import jinja2
 import pytest
 from ansible.plugins.test.core import version_compare
+from described import of_host
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
@@ -135,14 +136,16 @@ class Site:
         environment.filters["bool"] = bool
         environment.tests["version"] = version_compare
         peer = "repo" if host == "member" else "member"
+        cluster = of_host(
+            host, members=["member"], gateways=[], observers=[], etcd=[], resilience_address="localhost",
+            tls_directory=str(self.folder / "tls"), pgbackrest_s3_endpoint="s3.invalid",
+            resilience_postgresql_data_directory=str(self.data), resilience_postgresql_port=self.ports["postgres"],
+        )  # fmt: skip
         text = environment.from_string(TEMPLATE.read_text()).render(
-            ansible_managed="managed", __pgbackrest_version="2.45", __pgbackrest_tls_directory=self.folder / "tls",
-            __pgbackrest_is_repository=host == "repo", __pgbackrest_has_s3=True,
-            __pgbackrest_members=["member"], __pgbackrest_repositories=["repo"],
-            __pgbackrest_paths={"member": self.data},
+            ansible_managed="managed", __pgbackrest_version="2.45", __pgbackrest_is_repository=host == "repo",
+            **cluster,
             __pgbackrest_generations=[one.as_dict() for one in generations(newest, keys[newest], old, serving)],
             __pgbackrest_reading=READING, __pgbackrest_removing=REMOVING,
-            hostvars={name: {"resilience_address": "localhost"} for name in ("member", "repo")},
             pgbackrest_port=self.ports[peer], pgbackrest_repo1_path=self.folder / "repo1",
             pgbackrest_repo2_path="/pgbackrest", pgbackrest_s3_endpoint="s3.invalid", pgbackrest_s3_port=443,
             pgbackrest_s3_bucket="b", pgbackrest_s3_region="r", pgbackrest_s3_uri_style="path",
@@ -151,9 +154,8 @@ class Site:
             pgbackrest_io_timeout=LIMIT, pgbackrest_archive_timeout=LIMIT, pgbackrest_repo1_encrypted=True,
             __pgbackrest_listen_address="127.0.0.1",
             pgbackrest_log_path=self.folder / host, pgbackrest_spool_path=self.folder / "spool",
-            pgbackrest_postgresql_path=self.data, pgbackrest_postgresql_port=self.ports["postgres"],
+            resilience_postgresql_port=self.ports["postgres"],
             pgbackrest_postgresql_socket_path=self.folder, resilience_stanza=STANZA,
-            resilience_objectives={"retention_days": 30},
         )  # fmt: skip
         text = re.sub(r"^repo\d+-(?:s3|storage)-.*\n", "", text, flags=re.MULTILINE)
         text = re.sub(r"^repo(\d+)-type=s3$", r"repo\1-type=posix", text, flags=re.MULTILINE)

@@ -9,6 +9,7 @@ import sys
 from pathlib import Path
 
 import yaml
+from described import DESCRIBED
 from local_play import played
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/postgresql"
@@ -19,7 +20,7 @@ def test_roles_of_applications_log_in_through_the_gateway(tmp_path: Path) -> Non
         "ansible_connection": "local",
         "ansible_python_interpreter": sys.executable,
         "resilience_cluster": "shop",
-        "resilience_gateways_group": "gateways",
+        **DESCRIBED,
         "resilience_probe_user": "probe",
     }
     hosts = {"pg": {"postgresql_application_roles": [{"name": "orders"}]}, "gate": {"gateway_users": [{"name": "old"}]}}

@@ -48,13 +48,13 @@ class Member:
         [task] = [task for task in yaml.safe_load(TASKS.read_text(encoding="utf-8")) if task["name"] == TASK]
         environment = jinja2.Environment(undefined=jinja2.StrictUndefined, autoescape=False)
         environment.filters.update(quote=lambda text: shlex.quote(str(text)), bool=bool)
+        server = {"config": self.config, "data": self.data, "version": 17, "name": "main", "bin": self.programs}
         text = environment.from_string(task["vars"]["__postgresql_create"]).render(
-            __postgresql_config=self.config, __postgresql_data=self.data, __postgresql_half_made=self.mark,
-            __postgresql_version=17, resilience_postgresql_cluster_name="main", resilience_postgresql_port=5432,
+            resilience_host={"postgresql": server}, __postgresql_half_made=self.mark, resilience_postgresql_port=5432,
+            resilience_postgresql_cluster_name="main",
             postgresql_locale="C.UTF-8", __postgresql_begins=begins,
         )  # fmt: skip
         own = {"CONFIG": str(self.config), "DATA": str(self.data), "KILL": kill}
-        text = text.replace("/usr/lib/postgresql/17/bin/", "")
         return subprocess.run(
             ["/bin/bash", "-c", text], check=False, capture_output=True, text=True,
             env={**os.environ, **own, "PATH": f"{self.programs}:{os.environ['PATH']}"},

@@ -13,8 +13,9 @@ import jinja2
 import pytest
 import tls_server
 import yaml
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar, trust_as_template
+from described import described
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import access_rules
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not tls_server.PROGRAMS, reason="PostgreSQL is not installed")]
 
@@ -162,11 +163,9 @@ def test_a_client_with_an_md5_password_needs_a_line_for_md5(connected: tls_serve
 def test_a_line_of_the_site_can_lock_out_applications_but_not_the_roles_of_the_collection() -> None:
     lines = [f"{kind} {place} {role}" for place in ("::1", GATE) for kind, role in (
         ("client", "shop"), ("refused", "intern"), ("refused", "monitor_b"))]  # fmt: skip
-    given = {
-        "__postgresql_there": {"stdout_lines": ["own ::1", *lines, f"client {STRANGER} shop"]},
-        "__postgresql_sources": [{"addresses": [f"{GATE}/32"], "clients": ["shop", "intern"]}],
-        "__postgresql_own_roles": ["monitor"],
-    }
-    text = yaml.safe_load(VARIABLES.read_text(encoding="utf-8"))["__postgresql_locked_out"]
-    found = Templar(DataLoader(), given).template(trust_as_template(text))
+    hosts = {"obs": {"resilience_address": GATE}}
+    layout = described(hosts, resilience_monitor_user="monitor")
+    seen, member = ["own ::1", *lines, f"client {STRANGER} shop"], layout["hosts"]["a1"]
+    sources = access_rules.sources(layout, member, {"obs": [{"name": "shop"}, {"name": "intern"}]}, seen)
+    found = list(access_rules.locked_out(member, sources, seen, adopted=False))
     assert found == ["intern from ::1", f"intern from {GATE}", f"shop from {STRANGER}"]

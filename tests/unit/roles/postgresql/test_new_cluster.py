@@ -24,7 +24,8 @@ def test_a_cluster_begins_only_without_any_data(tmp_path: Path, serial: int, fou
         "hosts": "pg1,pg2", "connection": "local", "gather_facts": False, "serial": serial,
         "vars": {
             "postgresql_begin_allowed": True, "__postgresql_bootstrap_member": "pg1",
-            "__postgresql_members": ["pg1", "pg2"], "begins": BEGINS, "ansible_python_interpreter": sys.executable,
+            "resilience_layout": {"members": ["pg1", "pg2"]}, "begins": BEGINS,
+            "ansible_python_interpreter": sys.executable,
         },
         "tasks": [
             {"ansible.builtin.command": f"echo {found}", "register": "__postgresql_there"},

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from described import DESCRIBED
 from local_play import played
 
 ROLE = Path(__file__).parents[4] / "roles" / "replication"
@@ -28,7 +29,7 @@ def checked(folder: Path, primary: dict[str, t.Any], standby: dict[str, t.Any]) 
     (folder / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
     hosts = {one["name"]: {"__replication_answer": {"stdout": json.dumps(one)}} for one in (primary, standby)}
     variables = {
-        "ansible_connection": "local", "resilience_cluster": "orders", "resilience_members_group": "members",
+        "ansible_connection": "local", "resilience_cluster": "orders", **DESCRIBED,
         "resilience_ha_engine": "manual", "resilience_postgresql_port": 5432, "resilience_postgresql_version": 17,
         "resilience_postgresql_cluster_name": "main",
     }  # fmt: skip

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from described import DESCRIBED
 from local_play import played
 from responder_site import TOP, Site
 
@@ -27,6 +28,7 @@ def written(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
     variables = {
         # Defaults of a role are weaker than the variables of a host.
         **yaml.safe_load((TOP / "roles/cluster/defaults/main.yml").read_text()),
+        **DESCRIBED,
         "resilience_cluster": "orders", "resilience_postgresql_version": 17, "resilience_monitoring": True,
         "resilience_monitor_password": "a:b", "ansible_connection": "local", "monitoring_runbooks": "https://docs",
         "ansible_python_interpreter": sys.executable, "__responder_public": {"stdout": "ssh-ed25519 AAAA"},

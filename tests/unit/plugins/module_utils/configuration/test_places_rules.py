@@ -21,8 +21,7 @@ PLACES = rules.places(MEMBER, gateway=True)
 WITH_PATRONI = rules.places({**MEMBER, "unit": "patroni.service", "patroni": {"port": 8009}}, gateway=False)
 #: By template variable in the roles' paths: its value.
 PATHS = {
-    "{{ __postgresql_config }}": MEMBER["config_dir"],
-    "{{ __replication_config }}": MEMBER["config_dir"],
+    "{{ resilience_host.postgresql.config }}": MEMBER["config_dir"],
     "{{ __postgresql_guard }}": "/etc/systemd/system/postgresql@17-main.service.d/resilience.conf",
     "{{ resilience_patroni_unit }}": "patroni.service",
     "{{ __pgbackrest_library }}": rules.PROGRAMS,

@@ -104,3 +104,10 @@ def test_cost_is_prices_times_hosts_and_sizes(tmp_path: Path) -> None:
 )
 def test_the_benchmark_counts_only_the_right_check_and_line(check: str, line: str | int, found: bool) -> None:
     assert continuity_plans.is_found({**FAULTS["circle"], "name": "circle", "check": check, "line": line}) is found
+
+
+def test_folders_that_a_replaced_key_has_signed_are_one_finding(tmp_path: Path) -> None:
+    drills = {f"old{day}": {"operation": "drill", "days_ago": day, "signature": "foreign"} for day in (1, 2, 3)}
+    site = Site(tmp_path, {"facts": {"evidence": drills}})
+    [finding] = [one for one in site.problems() if one["check"] == "evidence"]
+    assert finding["verdict"] == "failed" and finding["text"].startswith("3 folders, the newest ")

@@ -8,13 +8,10 @@ from __future__ import annotations
 import typing as t
 
 Groups = t.Mapping[str, t.Sequence[str]]
-#: For each function, the variable that names its inventory group, and the default name.
+#: For each function, the variable that names its inventory group. By default, the group has the function's name.
 VARIABLES: t.Final = {
-    "members": ("resilience_members_group", "members"),
-    "repositories": ("resilience_repositories_group", "repositories"),
-    "gateways": ("resilience_gateways_group", "gateways"),
-    "observers": ("resilience_observers_group", "observers"),
-    "applications": ("resilience_applications_group", "applications"),
+    function: f"resilience_{function}_group"
+    for function in ("members", "repositories", "gateways", "observers", "applications", "etcd")
 }
 #: Function of the one observer that an operation runs on.
 OBSERVER: t.Final = "observer"

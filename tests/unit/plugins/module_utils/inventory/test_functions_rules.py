@@ -5,9 +5,9 @@ from __future__ import annotations
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import functions_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
 
-USUAL = {function: usual for function, (_variable, usual) in functions_rules.VARIABLES.items()}
+USUAL = {function: function for function in functions_rules.VARIABLES}
 GROUPS = {
     "all": ["pg-1", "pg-2", "pg-3", "watch", "watch-2"],
     "ungrouped": [],
@@ -55,7 +55,7 @@ def test_hosts_have_the_order_of_their_group_by_function() -> None:
     found = functions_rules.by_function(dict.fromkeys(GROUPS["orders"], USUAL), GROUPS)
     assert found == {
         "members": ["pg-2", "pg-1"], "repositories": [], "gateways": ["watch"], "observers": ["watch"],
-        "applications": [],
+        "applications": [], "etcd": [],
     }  # fmt: skip
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 
 import pytest
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.confirmation_rules import confirm
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.confirmation_rules import confirm
 
 
 def test_the_confirmed_cluster_is_returned() -> None:

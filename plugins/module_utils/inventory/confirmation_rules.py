@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import typing as t
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.functions_rules import REPLACE_OBSERVER
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.functions_rules import REPLACE_OBSERVER
 
 
 def confirm(

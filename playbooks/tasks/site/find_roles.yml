@@ -1,0 +1,47 @@
+---
+# Imported on all hosts before the first change. Sets: site_roles, the roles that run on this host. Sets on localhost: site_plan, the hosts
+# of each role; site_members.
+- name: site | find_roles | Compute what each role reads and sets up
+  ansible.builtin.set_fact:
+    site_setup:
+      roles: "{{ lookup('fraiseql.resilience.footprints') }}"
+      cluster:
+        addresses: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.hosts, '{address}') }}"
+        probe_database: "{{ resilience_probe_database }}"
+        stanza: "{{ resilience_layout.stanza }}"
+        repos: "{{ resilience_layout.repos if inventory_hostname == resilience_layout.repository_host else [] }}"
+
+- name: site | find_roles | Compare the host with the record of its last setup
+  fraiseql.resilience.setup_record:
+    roles: "{{ site_setup.roles }}"
+    cluster: "{{ site_setup.cluster }}"
+    only: "{{ resilience_host.roles if quick else [] }}"
+  vars:
+    # A host that --limit leaves out may have changed, and roles of the other hosts would have to follow.
+    whole: "{{ resilience_layout.hosts is subset(ansible_play_hosts) }}"
+    quick: "{{ resilience_site_mode | default('quick') == 'quick' and whole and not __resilience_adopting }}"
+  register: site_look
+
+- name: site | find_roles | Plan on which hosts each role runs
+  ansible.builtin.set_fact:
+    site_plan: "{{ hostvars | fraiseql.resilience.site_plan(ansible_play_hosts) }}"
+    site_members: >-
+      {{ ansible_play_hosts | map('extract', hostvars, 'resilience_host') | selectattr('functions', 'contains', 'members') | map(attribute='name') }}
+  delegate_to: localhost
+  delegate_facts: true
+  run_once: true
+
+- name: site | find_roles | Store in a variable which roles run on the host
+  ansible.builtin.set_fact:
+    site_roles: "{{ running }}"
+    # Later tasks of the roles need no survey of a host that is as it was set up.
+    __resilience_surveyed: "{{ [] if running else __resilience_parts }}"
+  vars:
+    running: >-
+      {{ resilience_host.roles | select('in', hostvars.localhost.site_plan | dict2items | selectattr('value', 'contains', inventory_hostname)
+         | map(attribute='key')) }}
+
+- name: site | find_roles | Show what differs from the last setup
+  ansible.builtin.debug:
+    msg: "{{ site_look.due | zip(site_look.due.values() | map('join', ', ')) | map('join', ': ') }}"
+  when: site_look.due.values() | reject('==', ['no record']) | reject('==', ['inputs']) | length > 0

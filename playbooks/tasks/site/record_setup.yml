@@ -1,0 +1,42 @@
+---
+# Imported on all hosts once their roles have run. Needs: site_roles, site_setup.
+- name: site | record_setup | Mark the host's setup as complete
+  fraiseql.resilience.owned_files:
+    files:
+      - {dest: /var/lib/fraiseql-resilience/incomplete, state: absent}
+  when: site_roles | length > 0
+
+- name: site | record_setup | Record the shape of the cluster on the observers
+  fraiseql.resilience.files:
+    files:
+      - {dest: "{{ __resilience_layout_file }}", content: "{{ __resilience_shape | to_json }}\n"}
+  when: inventory_hostname in resilience_layout.observers
+
+- name: site | record_setup | Protect commits again if a recovery let them go on without a standby
+  ansible.builtin.include_tasks: ../commits/update_protection.yml
+  vars:
+    observers: ["{{ inventory_hostname }}"]
+  when: inventory_hostname in resilience_layout.observers and not ansible_check_mode and resilience_layout.engine == 'manual'
+
+# A role has not done all its work if a host or a task was left out.
+- name: site | record_setup | Record what the roles have set up
+  fraiseql.resilience.setup_record:
+    state: recorded
+    roles: "{{ site_setup.roles }}"
+    cluster: "{{ site_setup.cluster }}"
+    only: "{{ site_roles }}"
+  when:
+    - site_roles | length > 0 and not ansible_check_mode and not __resilience_adopting
+    - "'all' in ansible_run_tags and ansible_skip_tags | length == 0"
+    - resilience_layout.hosts | difference(ansible_play_hosts) | length == 0
+
+- name: site | record_setup | Keep the address of the gateway and a warning for the result
+  ansible.builtin.set_stats:
+    data:
+      resilience_result: "{{ ([address] if serves else []) + ([warning] if not resilience_layout.monitoring else []) }}"
+  vars:
+    serves: "{{ inventory_hostname in resilience_layout.gateways and not ansible_check_mode }}"
+    address: "Applications connect to {{ resilience_cluster }} with: host={{ resilience_host.address }} port={{ resilience_host.settings.gateway_port }}"
+    warning: >-
+      No person is paged when {{ resilience_cluster }} fails or a backup does not pass, because resilience_monitoring is false.
+      Next: set resilience_monitoring and monitoring_receivers in the inventory, and run the playbook site again.

@@ -1,0 +1,54 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Where Debian keeps PostgreSQL, and which packages each role needs. Pure."""
+
+from __future__ import annotations
+
+import typing as t
+from collections.abc import Collection
+
+
+class Server(t.TypedDict):
+    """One PostgreSQL cluster of a host. Version 0 means that neither the inventory nor the host has named one yet."""
+
+    version: int
+    #: Version and name, as in pg_ctlcluster.
+    name: str
+    config: str
+    data: str
+    bin: str
+    unit: str
+
+
+def server(version: int, name: str, data: str) -> Server:
+    return {
+        "version": version,
+        "name": f"{version}/{name}",
+        "config": f"/etc/postgresql/{version}/{name}",
+        "data": data,
+        "bin": f"/usr/lib/postgresql/{version}/bin",
+        "unit": f"postgresql@{version}-{name}.service",
+    }
+
+
+def packages(functions: Collection[str], version: int, *, has_store: bool) -> dict[str, list[str]]:
+    """By role, its packages on a host with these functions. Each package of monitoring has a unit of the same name."""
+    observer, member, repository = (one in functions for one in ("observers", "members", "repositories"))
+    return {
+        "etcd": ["etcd-server", "etcd-client"],
+        "postgresql": [f"postgresql-{version}", f"postgresql-client-{version}", "python3-psycopg"],
+        # The repository host needs pg_receivewal and pg_waldump. Debian ships pg_waldump with the server.
+        "pgbackrest": ["openssl", "pgbackrest", f"postgresql-{version}", "python3", "zstd"]
+        + ["curl"] * (repository and has_store),
+        "patroni": ["patroni", "python3-etcd", "python3-psycopg"],
+        "gateway": ["haproxy", "pgbouncer", "python3", "python3-psycopg"],
+        "observer": ["postgresql-client", "python3-psycopg"],
+        "health": ["python3", "python3-httptools", "python3-prometheus-client", "python3-psycopg", "python3-uvicorn",
+                   "python3-uvloop"],
+        "verification": ["python3"],
+        "responder": ["openssh-client", "python3"] + ["postgresql-client", "python3-markdown-it"] * observer,
+        "monitoring": ["prometheus-node-exporter"]
+        + ["prometheus-postgres-exporter"] * (member or observer)
+        + ["prometheus-blackbox-exporter", "prometheus-alertmanager", "prometheus"] * observer,
+    }  # fmt: skip
