@@ -12,11 +12,12 @@ BUSY ?=
 # ONLY=soak and ONLY=old_faults count what `make soak` and `make soak-old-faults` have recorded.
 # ONLY=continuity needs the evidence of `make drill`; RESILIENCE_EVIDENCE names another directory than evidence.
 # ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
+# ONLY=site_speed builds two labs in each round: from the last commit, and from an earlier one.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
 # ONLY=reported and ONLY=missing_parts take about 35 minutes each, on two labs. Each of their tests starts from a saved lab.
 # Measurements that need no lab of `make drill`.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption lab_from_copy reported missing_parts switchover_obstacles soak old_faults
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt site_speed newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption lab_from_copy reported missing_parts switchover_obstacles soak old_faults
 
 .PHONY: bench
 

@@ -105,7 +105,7 @@
 
         # Clients wait, so other members are read only if the first choice lacks something.
         - name: Check whether the chosen standby could serve as primary
-          ansible.builtin.include_tasks: tasks/common/read_missing_libraries.yml
+          ansible.builtin.include_tasks: tasks/common/read_serving.yml
           vars:
             serving_members: "{{ cluster.members | selectattr('name', '==', plan.candidate) + cluster.members }}"
             serving_one_is_enough: true

@@ -19,7 +19,7 @@
   gather_facts: false
   tasks:
     - name: Check whether each standby could serve as primary
-      ansible.builtin.import_tasks: tasks/common/read_missing_libraries.yml
+      ansible.builtin.import_tasks: tasks/common/read_serving.yml
       vars:
         serving_members: >-
           {{ resilience_layout.observers | map('extract', hostvars) | map(attribute='status_read.cluster.members', default=[]) | flatten }}

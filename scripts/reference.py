@@ -24,10 +24,10 @@ from pathlib import Path
 import yaml
 from generated import update
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook, parsed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.lint import Source
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import inputs, scenarios, severities
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.html import duration
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, page
 
 TOP = Path(__file__).resolve().parent.parent

@@ -12,6 +12,8 @@ short_description: End each run with its verdict, its evidence and the next comm
 description:
   - Before the first task, refuses variables that are misspelt, misplaced or of the wrong type.
   - Ends a run with its result in a few lines.
+  - Shows an error of the collection only once. With C(-v), or if C(callback_result_format) is set, Ansible repeats it
+    with all its fields.
   - Fails a run in which C(--limit), C(--tags) or the inventory left no task. Ansible would report success.
   - If a run ends because Ansible cannot reach a host, names this host and the next command.
   - Ends a failed run with "Nothing was changed." if no task on any host has changed anything. Evidence does not count.
@@ -60,6 +62,8 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
         untrusted.guard_variables()
+        if not self._display.verbosity:
+            _show_errors_once()
         # Ansible keeps this dictionary, and reads it for each task.
         given = load_extra_vars(playbook._loader)
         for name in [name for name, value in given.items() if name.startswith("resilience_") and value in (None, "")]:
@@ -139,6 +143,31 @@ class CallbackModule(CallbackBase):
         # A step of a runbook does not know what the earlier steps changed.
         if not changes.noted() and advice.HANDED_OVER not in os.environ:
             self._display.display("Nothing was changed.")
+
+
+def _show_errors_once() -> None:
+    """Ansible's default output shows an error as text, and then again as one long line of JSON. Shorten that line."""
+    usual = CallbackBase._dump_results
+
+    def dump(callback: t.Any, result: t.Any, *given: t.Any, **named: t.Any) -> t.Any:
+        if "problem" in result and _has_shown_error(callback):
+            result = {"changed": result.get("changed", False), "msg": "See the error above"}
+        return usual(callback, result, *given, **named)
+
+    CallbackBase._dump_results = dump
+
+
+def _has_shown_error(callback: t.Any) -> bool:
+    shown = getattr(callback, "_current_task_result", None)
+    if (
+        getattr(callback, "CALLBACK_NAME", "") != "default"
+        or not shown
+        or not shown.exception
+        or shown.task.failed_when
+    ):
+        return False
+    # A site that has chosen a format may have programs that read the fields.
+    return bool(callback.get_option_and_origin("result_format")[1] == "default")
 
 
 def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:

@@ -18,13 +18,16 @@ from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
 from ansible.utils.display import Display
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import placing, written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import OWN, PROGRAMS
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ADVICE, InputError, ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, piped
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
+PROGRAM = piped.Program(placing.act)
+#: Fields of a host's answer. With others, it could set facts or add hosts.
+ANSWER = ("changed", "changed_files", "diff", "failed", "msg", "problem", "error", "next_step", *ADVICE)
 #: With no_log, Ansible shows neither the diff nor the path.
 HIDDEN = "{host}: {dest} changes. The diff is hidden, because it may contain secrets"
 #: Programs and pages of the collection. Their diffs would push the site's own configuration off the screen.
@@ -79,8 +82,8 @@ class Wanted:
         """This entry as module owned_files takes it."""
         own = {name: getattr(self, name) for name in ("dest", "owner", "group", "mode", "validate")}
         if self.content is None:
-            return {**own, "state": "directory"}
-        return {**own, "content": base64.b64encode(self.content).decode()}
+            return {**own, "state": "directory", "content": ""}
+        return {**own, "state": "file", "content": base64.b64encode(self.content).decode()}
 
 
 def look(wanted: t.Sequence[Wanted]) -> str:
@@ -198,6 +201,10 @@ class ActionModule(ActionBase):
         """Write the files on the host, and return the result of module owned_files."""
         if not files:
             return {"changed_files": [], "diff": []}
-        name, arguments = "fraiseql.resilience.owned_files", {"files": [one.as_argument() for one in files]}
-        answer = self._execute_module(module_name=name, module_args=arguments, task_vars=variables)
-        return t.cast("dict[str, t.Any]", advice.completed(answer, variables))
+        arguments = {"files": [one.as_argument() for one in files]}
+        modes = {"check_mode": bool(self._task.check_mode), "diff": bool(self._task.diff)}
+        if answer := piped.call(self, PROGRAM, arguments | modes, variables):
+            answer = {name: answer[name] for name in ANSWER if name in answer}
+        else:
+            answer = self._execute_module("fraiseql.resilience.owned_files", arguments, task_vars=variables)
+        return advice.completed(answer, variables)

@@ -12,7 +12,6 @@ from __future__ import annotations
 import base64
 import contextlib
 import json
-import re
 import typing as t
 import zlib
 from collections.abc import Callable
@@ -23,8 +22,6 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils import packed,
 
 Result = dict[str, t.Any]
 
-PACKAGE: t.Final = ".".join(packed.PACKAGE.parts)
-IMPORT: t.Final = re.compile(rf"from ({re.escape(PACKAGE)}[\w.]*) import (\([^)]*|.*)")
 #: What the host runs. Each name has a source text, which is empty for a package.
 PROGRAM: t.Final = """
 import gc
@@ -53,7 +50,7 @@ class Program:
     """A function with all sources that it needs. Create it when a plugin is loaded, so that hosts share this work."""
 
     def __init__(self, function: Callable[[Result], Result]) -> None:
-        payload = json.dumps([_sources(function.__module__), function.__module__, function.__name__])
+        payload = json.dumps([packed.sources({function.__module__}), function.__module__, function.__name__])
         self._payload = base64.b64encode(zlib.compress(payload.encode(), 1))
 
     def called_with(self, params: Result) -> bytes:
@@ -80,17 +77,3 @@ def call(action: ActionBase, program: Program, params: Result, variables: Result
             return dict(json.loads(answer.stdout))
     action._display.vvv(f"{python} gave no result, so the module runs instead: {answer or ended}")
     return None
-
-
-def _sources(module: str) -> dict[str, str]:
-    """The module, all that it imports from module_utils, and their packages."""
-    found: dict[str, str] = {}
-    wanted = {module}
-    while wanted:
-        name = wanted.pop()
-        path = packed.MODULE_UTILS / f"{name.removeprefix(f'{PACKAGE}.').replace('.', '/')}.py"
-        if name not in found and path.is_file():
-            found[name] = path.read_text(encoding="utf-8")
-            for origin, names in IMPORT.findall(found[name]):
-                wanted |= {origin, *(f"{origin}.{one}" for one in re.findall(r"\w+", names))}
-    return {name[: dot.start()]: "" for name in found for dot in re.finditer(r"\.", name)} | found

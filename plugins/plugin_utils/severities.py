@@ -9,7 +9,7 @@ import typing as t
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, dataclass
 
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.html import duration
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 
 #: The variable of the site, which changes single values.
 VARIABLE = "resilience_severities"

@@ -53,6 +53,7 @@ def times(factor: float, plus: float) -> t.Callable[[float | None], float | None
     return lambda reference: None if reference is None else round(factor * reference + plus, 3)
 
 
+EARLIER = "the collection before decisions 0050 to 0052"
 FIGURES = (
     Figure("switchover_failed_transactions", "transactions",
            "planned switchover: failed client transactions",
@@ -234,6 +235,10 @@ FIGURES = (
     Figure("soak_rows_lost", "rows", "soak: acknowledged rows lost without an accepted plan", limit(0)),
     Figure("site_second_run_seconds", "seconds", "second run of site on all hosts, with every role", limit(90)),
     Figure("site_second_run_changed", "tasks", "tasks that the second run of site changed", limit(0)),
+    Figure("site_unchanged_seconds", "seconds", "site with nothing to change, six hosts", times(0.2, 0), EARLIER),
+    Figure("site_first_seconds", "seconds", "site on six empty hosts", times(0.6, 0), EARLIER),
+    Figure("redundancy_back_seconds", "seconds",
+           "primary's host and disks lost: time until a new host streams as a standby (T9)", times(0.5, 0), EARLIER),
     Figure("site_drift_repaired", "changes", "changes by hand, each of another kind, that the next site repairs",
            times(1, 0), "all changes", least=True),
     Figure("ci_minutes", "minutes",

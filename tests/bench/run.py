@@ -55,6 +55,7 @@ import results
 import rounds
 import runbooks
 import site_drift
+import site_speed
 import slow_series
 import soaked
 import verify_standard
@@ -91,6 +92,7 @@ TPS = backup_tps.Site()
 MEASUREMENTS = {
     "second_site": Measurement(ours=rounds.second_site),
     "site_drift": Measurement(ours=site_drift.repaired, reference=site_drift.made, rounds=1),
+    "site_speed": Measurement(ours=site_speed.now, reference=site_speed.before, rounds=3, here=True),
     "switchover": Measurement(ours=rounds.switchover),
     "host_lost": Measurement(ours=rounds.host_lost),
     "partition": Measurement(ours=rounds.partition, rounds=10),

@@ -83,7 +83,7 @@ def made(_bench: Bench) -> Samples:
 
 def is_repaired(bench: Bench, name: str, change: Change) -> bool:
     lab = bench.lab
-    host = {"primary": lab.primary(), "standby": lab.standbys()[0]}.get(change.host, change.host)
+    host = {"primary": lab.primary, "standby": lab.standbys[0]}.get(change.host, change.host)
 
     def look() -> str:
         return lab.said(host, f"({change.look}) 2>&1 || true")

@@ -173,12 +173,12 @@ def metrics_written(host: Host) -> None:
 
 
 def configured(host: Host) -> None:
-    from ansible_collections.fraiseql.resilience.plugins.modules import owned_files
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import placing
 
     wanted = {"owner": "postgres", "group": "postgres", "mode": "0755", "content": "", "validate": None}
-    owned_files.place({**wanted, "dest": str(host.config), "state": "directory"}, False)
-    owned_files.place({**wanted, "dest": str(host.config / "resilience.conf"), "state": "file"}, False)
-    owned_files.place({**wanted, "dest": str(host.config / "replication.conf"), "state": "absent"}, False)
+    placing.place({**wanted, "dest": str(host.config), "state": "directory"}, False)
+    placing.place({**wanted, "dest": str(host.config / "resilience.conf"), "state": "file"}, False)
+    placing.place({**wanted, "dest": str(host.config / "replication.conf"), "state": "absent"}, False)
 
 
 def configuration_returned(host: Host) -> None:
@@ -188,12 +188,12 @@ def configuration_returned(host: Host) -> None:
 
 def metrics_linked(host: Host) -> None:
     """The node exporter's package gives prometheus the directory around the metrics."""
-    from ansible_collections.fraiseql.resilience.plugins.modules import owned_files
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import placing
 
     wanted = {"owner": None, "group": None, "mode": "0755", "content": "", "validate": None, "src": str(host.socket)}
     folder = host.metrics / "node-exporter"
-    owned_files.place({**wanted, "dest": str(folder), "state": "directory"}, False)
-    owned_files.place({**wanted, "dest": str(folder / "backup.prom"), "state": "link"}, False)
+    placing.place({**wanted, "dest": str(folder), "state": "directory"}, False)
+    placing.place({**wanted, "dest": str(folder / "backup.prom"), "state": "link"}, False)
 
 
 OPERATIONS: dict[str, t.Callable[[Host], object]] = {

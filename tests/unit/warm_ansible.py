@@ -43,9 +43,9 @@ def ansible_playbook(folder: Path, *options: str, environment: dict[str, str]) -
 def _server(settings: Settings) -> subprocess.Popen[str]:
     """Start a server. Ansible reads its settings only when it is loaded, so each set of settings needs a server."""
     home = tempfile.TemporaryDirectory()
-    # By default, Ansible looks 1000 times a second whether a task has ended.
+    # By default, Ansible looks 1000 times a second whether a task has ended. Tests read the fields of errors.
     configuration = Path(home.name, "ansible.cfg")
-    configuration.write_text("[defaults]\ninternal_poll_interval = 0.01\n")
+    configuration.write_text("[defaults]\ninternal_poll_interval = 0.01\ncallback_result_format = json\n")
     given = {key: value for key, value in os.environ.items() if not key.startswith("ANSIBLE_")}
     server = subprocess.Popen(
         [sys.executable, "-P", __file__], cwd=home.name, text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE,

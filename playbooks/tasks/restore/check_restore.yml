@@ -54,7 +54,7 @@
   when: repository_host == 'ready'
 
 - name: restore | check_restore | Read which tables are unlogged
-  ansible.builtin.include_tasks: ../common/read_missing_libraries.yml
+  ansible.builtin.include_tasks: ../common/read_serving.yml
   vars:
     serving_members: "{{ (cluster.members | selectattr('name', 'in', restore.members) | selectattr('standing', 'in', ['primary', 'standby']))[:1] }}"
 

@@ -2,7 +2,7 @@
 # Included on the observer as the last tasks of a restore that is not part of a drill. Needs: restore, window, promised, announced,
 # recovery, probe_prepared.
 - name: restore | judge_restore | Read the unlogged tables and extensions of the restored databases
-  ansible.builtin.include_tasks: ../common/read_missing_libraries.yml
+  ansible.builtin.include_tasks: ../common/read_serving.yml
   vars:
     serving_members: "{{ cluster.members | selectattr('name', '==', cluster.primary) }}"
 

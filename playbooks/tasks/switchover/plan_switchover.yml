@@ -1,7 +1,7 @@
 ---
 # Included on the observer. Refuses a switchover that could not finish. Needs: cluster. Registers: plan.
 - name: switchover | plan_switchover | Check whether each standby could serve as primary
-  ansible.builtin.import_tasks: ../common/read_missing_libraries.yml
+  ansible.builtin.import_tasks: ../common/read_serving.yml
   vars:
     serving_members: "{{ cluster.members | sort(attribute='standing') }}"
     serving_repositories: true

@@ -20,6 +20,8 @@ class Serving:
         self.read = {one["item"]: one for one in asked if "lacks" in one}
         #: By name, why a member could not be read.
         self.failed = {one["item"]: str(one.get("msg", "no answer")) for one in asked if "lacks" not in one}
+        #: Those of them on which Ansible cannot run a module at all. So no playbook could promote or fence them.
+        self.out_of_reach = [one["item"] for one in asked if "lacks" not in one and "problem" not in one]
         #: Members that run with a fence mark. A host that loses power while it is being fenced boots like that.
         self.fenced = [name for name, found in self.read.items() if found.get("fenced")]
 
@@ -32,6 +34,11 @@ class Serving:
         """That the member's health agent does not answer, in words; empty if it does."""
         problem = self.read.get(name, {}).get("agent_problem", "")
         return f"gateways cannot find {name}, because its health agent does not answer ({problem})" if problem else ""
+
+    def still_fenced(self, name: str) -> str:
+        """That the member runs with a fence mark, in words; empty if it does not."""
+        said = f"{name} runs, but is still marked as fenced, so gateways send it no client"
+        return said if name in self.fenced else ""
 
     def silent(self, name: str) -> list[int]:
         """The repositories that the member cannot read."""

@@ -24,6 +24,8 @@ RECORD = Path(WRITTEN)
 READERS = "postgres"
 #: Programs change the files in this directory.
 CHANGING = "/var/"
+#: A site may renew its certificates with a program of its own.
+RENEWED = ("/ca.crt", "/host.crt", "/host.key")
 #: Owner, group, permissions and SHA-256 of a file.
 Entry = list[str]
 
@@ -31,7 +33,7 @@ Entry = list[str]
 def entry(path: str, user: str, group: str, mode: int, content: bytes) -> Entry | None:
     """What the record has of a file. None if the health agent cannot read the file, or if programs change it."""
     readable = mode & stat.S_IROTH or (group == READERS and mode & stat.S_IRGRP)
-    if not readable or path.startswith(CHANGING):
+    if not readable or path.startswith(CHANGING) or path.endswith(RENEWED):
         return None
     return [user, group, f"{mode:o}", hashlib.sha256(content).hexdigest()]
 

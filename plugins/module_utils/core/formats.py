@@ -46,3 +46,11 @@ def utc(seconds: float) -> str:
 def instant(seconds: float) -> str:
     """Seconds since 1970 as ISO 8601 with milliseconds."""
     return datetime.fromtimestamp(seconds, timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")
+
+
+def duration(value: float) -> str:
+    """An objective with a readable unit: 300 s is 5 min."""
+    for unit, length in (("d", 86400), ("h", 3600), ("min", 60)):
+        if value >= length and value % length == 0:
+            return f"{value / length:.0f} {unit}"
+    return f"{value:g} s"

@@ -181,10 +181,8 @@ def _demand_settings(new: Seen, standbys: t.Sequence[Seen]) -> None:
 
 def _demand_unfenced(plan: Plan, serving: Serving) -> None:
     for name in (plan.old_primary, plan.candidate):
-        if name in serving.fenced:
-            raise RefusedError(
-                f"{name} runs, but is still marked as fenced, so gateways send it no client", next_playbook="rejoin"
-            )
+        if said := serving.still_fenced(name):
+            raise RefusedError(said, next_playbook="rejoin")
 
 
 def _demand_archive(primary: Seen, serving: Serving) -> None:

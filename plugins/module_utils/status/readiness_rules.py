@@ -116,7 +116,7 @@ def judge(
     members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
     needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
     needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving)), *etcd_checks(cluster)]
-    needed += gateway_checks(Serving(serving))
+    needed += [*gateway_checks(Serving(serving)), *reach_checks(Serving(serving))]
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in disasters_of(cluster, window)
@@ -197,7 +197,8 @@ def serving_checks(cluster: Facts | None, serving: Serving) -> t.Iterator[Check]
         return Check(f"{name} can serve as primary", verdict, reason, "cannot_serve")
 
     for name, reason in serving.failed.items():
-        yield check(name, Verdict.UNKNOWN, f"{name} was not checked: {reason}")
+        if name not in serving.out_of_reach:
+            yield check(name, Verdict.UNKNOWN, f"{name} was not checked: {reason}")
     for name, found in serving.read.items():
         if lacks := serving.lacks(name, primary):
             said = f"{name} lacks {lacks}, so statements would fail after its promotion. Install what it lacks"
@@ -213,8 +214,14 @@ def gateway_checks(serving: Serving) -> t.Iterator[Check]:
         if said := serving.without_agent(name):
             yield Check(f"the health agent of {name} answers", Verdict.FAILED, said, "agent")
     for name in serving.fenced:
-        said = f"{name} runs, but is still marked as fenced, so gateways send it no client"
-        yield Check(f"{name} is not fenced", Verdict.FAILED, said, "fenced")
+        yield Check(f"{name} is not fenced", Verdict.FAILED, serving.still_fenced(name), "fenced")
+
+
+def reach_checks(serving: Serving) -> t.Iterator[Check]:
+    """Report each member that the observer sees, but that Ansible cannot use."""
+    for name in serving.out_of_reach:
+        said = f"Ansible cannot work on {name}, so no playbook could promote or fence it: {serving.failed[name]}"
+        yield Check(f"Ansible works on {name}", Verdict.UNKNOWN, said, "cannot_serve")
 
 
 def left_out_checks(serving: Serving) -> t.Iterator[Check]:

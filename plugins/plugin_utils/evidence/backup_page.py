@@ -11,6 +11,7 @@ import typing as t
 from datetime import datetime, timezone
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import DAY, moment
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import picture, trend_picture
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.trend_picture import Chart
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html
@@ -71,7 +72,7 @@ def figures(report: Report) -> list[dict[str, str | None]]:
         html.figure(
             "a restore would take",
             "–" if newest["seconds"] is None else picture.seconds(newest["seconds"]),
-            None if rto is None else f"objective ≤ {html.duration(rto)}",
+            None if rto is None else f"objective ≤ {duration(rto)}",
             _reached(newest, rto),
         ),
         html.figure(
@@ -163,7 +164,7 @@ def charts(
             begin, end, {"first": [(at, one["seconds"]) for at, one in said]}, {"measured": measured},
             [(at, one["low"], one["high"]) for at, one in said], rto["objective_seconds"],
         ),
-        html.duration,
+        duration,
     )  # fmt: skip
     yield (
         "Size of the database",
@@ -175,7 +176,7 @@ def charts(
         "How long backups in repository 1 took, the median of each day",
         (("accent", "full"), ("open", "incremental and differential")),
         Chart(begin, end, {"first": _daily(days, "full_seconds"), "second": _daily(days, "incremental_seconds")}, {}),
-        html.duration,
+        duration,
     )
 
 

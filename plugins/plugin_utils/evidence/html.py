@@ -12,6 +12,7 @@ from pathlib import Path, PurePosixPath
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import clocks, ledger, picture, signature
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.picture import Mark, Scene, Window
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.report import api_lines
@@ -120,14 +121,6 @@ def size(count: int) -> str:
     while value >= 1024 and len(units) > 1:
         value, units = value / 1024, units[1:]
     return f"{value:.0f} {units[0]}" if value == int(value) else f"{value:.1f} {units[0]}"
-
-
-def duration(value: float) -> str:
-    """An objective with a readable unit: 300 s is 5 min."""
-    for unit, length in (("d", 86400), ("h", 3600), ("min", 60)):
-        if value >= length and value % length == 0:
-            return f"{value / length:.0f} {unit}"
-    return f"{value:g} s"
 
 
 def span(value: float) -> str:

@@ -11,6 +11,7 @@ import shlex
 import typing as t
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import flow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import (
     COUNTED,
@@ -19,7 +20,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
     Task,
     tag,
 )
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.html import duration
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import Level
 
 COLLECTION = "fraiseql.resilience"

@@ -9,8 +9,8 @@ import textwrap
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import Runbook, Step, tag
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.html import duration
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import page
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.run import Asked
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import Level

@@ -3,6 +3,7 @@
   ansible.builtin.systemd_service:
     name: "resilience-backup@{{ item }}.timer"
     state: restarted
+    enabled: true
     daemon_reload: true
   loop: "{{ __backup_timers | list }}"
   when: not ansible_check_mode
@@ -11,5 +12,6 @@
   ansible.builtin.systemd_service:
     name: resilience-backup-metrics.timer
     state: restarted
+    enabled: true
     daemon_reload: true
   when: not ansible_check_mode

@@ -8,6 +8,7 @@
   ansible.builtin.systemd_service:
     name: haproxy.service
     state: restarted
+    enabled: true
     daemon_reload: true
   when: not ansible_check_mode
 
@@ -22,6 +23,7 @@
   ansible.builtin.systemd_service:
     name: pgbouncer.service
     state: restarted
+    enabled: true
     daemon_reload: true
   when: not ansible_check_mode
 

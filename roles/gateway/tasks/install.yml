@@ -13,4 +13,4 @@
     append: true
   notify: Restart PgBouncer
   # In check mode, the group may not exist yet.
-  when: not (ansible_check_mode and __tls_there.stdout_lines | select('match', resilience_host.tls.group ~ ':') | length == 0)
+  when: __tls_there.stdout | length > 0 or not ansible_check_mode

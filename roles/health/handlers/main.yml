@@ -12,6 +12,7 @@
   ansible.builtin.systemd_service:
     name: resilience-health.socket
     state: restarted
+    enabled: true
   listen: Reopen the socket of the health agent
   when: not ansible_check_mode
 
@@ -20,6 +21,7 @@
   ansible.builtin.systemd_service:
     name: resilience-health.service
     state: restarted
+    enabled: true
     daemon_reload: true
   throttle: 1
   when: not ansible_check_mode
@@ -30,4 +32,5 @@
     name: resilience-health.service
     state: reloaded
   throttle: 1
-  when: not ansible_check_mode
+  # With a new unit, the agent has just restarted.
+  when: not ansible_check_mode and __health_left_service | default({}) is not changed

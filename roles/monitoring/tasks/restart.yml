@@ -13,6 +13,7 @@
   ansible.builtin.systemd_service:
     name: "{{ item }}.service"
     state: restarted
+    enabled: true
     daemon_reload: true
   loop: >-
     {{ __monitoring_units if __monitoring_written.changed_files | select('search', 'resilience-web[.]yml') | length > 0

@@ -3,6 +3,7 @@
   ansible.builtin.systemd_service:
     name: pgbackrest.service
     state: restarted
+    enabled: true
     daemon_reload: true
   when: not ansible_check_mode
 
@@ -17,5 +18,6 @@
   ansible.builtin.systemd_service:
     name: resilience-receivewal.service
     state: restarted
+    enabled: true
     daemon_reload: true
   when: not ansible_check_mode

@@ -11,27 +11,39 @@
       {{ resilience_tls_key | default('nothing', true) }}
     kind: input
 
-# One command compares all files. That is ten times faster than one module call for each file.
-- name: Read owners and checksums of the host's certificate files
+- name: Read which Linux users may read the host's TLS key
   fraiseql.resilience.shell_info:
-    cmd: |
-      getent group {{ tls_group | quote }}
-      cd {{ tls_directory | quote }} || exit 0
-      stat --format '%a %U %G %n' . ca.crt host.crt host.key
-      sha256sum ca.crt host.crt host.key
-      true
+    cmd: getent group {{ tls_group | quote }} || true
   register: __tls_there
 
-- name: Install the certificate files of the host
-  ansible.builtin.include_tasks: files.yml
-  when: __tls_expected | difference(__tls_there.stdout_lines) | length > 0
+- name: Create the Linux group that may read the host's TLS key
+  ansible.builtin.group:
+    name: "{{ tls_group }}"
+    system: true
+  when: __tls_there.stdout | length == 0
+
+- name: Install the host's certificate and key, and the CA certificate
+  fraiseql.resilience.files:
+    files:
+      - {dest: "{{ tls_directory }}", directory: true, mode: "0755"}
+      - dest: "{{ tls_directory }}/ca.crt"
+        content: "{{ lookup('ansible.builtin.file', resilience_tls_ca, rstrip=false) }}"
+        group: "{{ tls_group }}"
+      - dest: "{{ tls_directory }}/host.crt"
+        content: "{{ lookup('ansible.builtin.file', resilience_tls_cert, rstrip=false) }}"
+        group: "{{ tls_group }}"
+      - dest: "{{ tls_directory }}/host.key"
+        content: "{{ lookup('ansible.builtin.file', resilience_tls_key, rstrip=false) }}"
+        group: "{{ tls_group }}"
+        mode: "0640"
+  notify: "{{ tls_notify }}"
+  no_log: "{{ resilience_secure_logging | bool }}"
 
 - name: Allow the services' users to read the host's TLS key
   ansible.builtin.user:
     name: "{{ item }}"
     groups: "{{ tls_group }}"
     append: true
-  loop: "{{ tls_readers }}"
-  when:
-    - item not in __tls_in_group
-    - not (ansible_check_mode and __tls_there.stdout_lines | select('match', tls_group ~ ':') | length == 0)
+  loop: "{{ tls_readers | difference(__tls_there.stdout | split(':') | last | split(',')) }}"
+  # In check mode, the group may not exist yet.
+  when: __tls_there.stdout | length > 0 or not ansible_check_mode

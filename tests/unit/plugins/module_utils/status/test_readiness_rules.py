@@ -277,7 +277,7 @@ def test_forecasts_are_shown_beside_measured_times() -> None:
 def test_a_standby_that_lacks_a_library_prevents_a_yes() -> None:
     lacks = {"pg-a1": ["the library old"], "pg-a2": ["the library old", "the library hstore"]}
     read = [{"item": name, "lacks": found, "unread": []} for name, found in lacks.items()]
-    status = judged(serving=[*read, {"item": "pg-b1", "msg": "no route"}])
+    status = judged(serving=[*read, {"item": "pg-b1", "msg": "timed out", "problem": "timed out"}])
     assert (status["verdict"], status["unproven"]) == ("failed", ["pg-b1 can serve as primary"])
     assert wrong(status)["pg-a2 can serve as primary"][1].startswith("pg-a2 lacks the library hstore, so")
 
@@ -311,6 +311,12 @@ def test_a_member_that_runs_with_a_fence_mark_needs_a_rejoin(member: str) -> Non
     assert (status["recoverable"], status["next_playbook"]) == ("failed", "rejoin")
     assert judged(serving=serving, writes=None)["next_playbook"] == "rejoin"
     assert judged(serving=serving, cluster={**CLUSTER, "primary": None})["next_playbook"] == "detect"
+
+
+@pytest.mark.parametrize("answer", [{"msg": "no route", "unreachable": True}, {"msg": "sudo: a password is required"}])
+def test_a_standby_that_ansible_cannot_use_prevents_a_yes(answer: dict[str, t.Any]) -> None:
+    status = judged(serving=[{"item": "pg-a2", **answer}])
+    assert (status["verdict"], status["recoverable"], status["unproven"]) == ("unknown", "unknown", [])
 
 
 def test_a_standby_without_its_health_agent_prevents_a_yes() -> None:

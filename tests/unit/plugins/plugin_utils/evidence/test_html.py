@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import report
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.report import Circumstances
@@ -134,7 +135,7 @@ def test_sizes_are_readable(count: int, said: str) -> None:
 
 @pytest.mark.parametrize(("value", "said"), [(10, "10 s"), (300, "5 min"), (3600, "1 h"), (0.5, "0.5 s"), (90, "90 s")])
 def test_durations_are_readable(value: float, said: str) -> None:
-    assert html.duration(value) == said
+    assert duration(value) == said
 
 
 def test_the_documentation_has_the_same_commands() -> None:

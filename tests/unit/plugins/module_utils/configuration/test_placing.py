@@ -15,8 +15,8 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.placing import place
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.modules.owned_files import place
 
 ME = {"owner": pwd.getpwuid(os.geteuid()).pw_name, "group": grp.getgrgid(os.getegid()).gr_name}
 

@@ -1,7 +1,7 @@
 ---
 # Reads what members would lack as primary. Needs: serving_members, members as cluster_info returns them. May have: serving_repositories;
 # serving_one_is_enough. Registers: serving. The rules that get the results judge a member that does not answer.
-- name: common | read_missing_libraries | Read which libraries and locales each member lacks
+- name: common | read_serving | Read what each member would lack as primary
   fraiseql.resilience.serving_info:
     repositories: "{{ serving_repositories | default(false) }}"
     agent_address: "{{ hostvars[item].health_listen_address | default(omit, true) }}"
