@@ -151,7 +151,9 @@ def _show_errors_once() -> None:
 
     def dump(callback: t.Any, result: t.Any, *given: t.Any, **named: t.Any) -> t.Any:
         if "problem" in result and _has_shown_error(callback):
-            result = {"changed": result.get("changed", False), "msg": "See the error above"}
+            # The text of a module's error lacks the command, which only the control node can complete.
+            kept = {name: result[name] for name in ("changed", "next_command") if name in result}
+            result = {**kept, "msg": "See the error above"}
         return usual(callback, result, *given, **named)
 
     CallbackBase._dump_results = dump
@@ -159,12 +161,8 @@ def _show_errors_once() -> None:
 
 def _has_shown_error(callback: t.Any) -> bool:
     shown = getattr(callback, "_current_task_result", None)
-    if (
-        getattr(callback, "CALLBACK_NAME", "") != "default"
-        or not shown
-        or not shown.exception
-        or shown.task.failed_when
-    ):
+    is_default = getattr(callback, "CALLBACK_NAME", "") == "default"
+    if not (is_default and shown and shown.exception) or shown.task.failed_when:
         return False
     # A site that has chosen a format may have programs that read the fields.
     return bool(callback.get_option_and_origin("result_format")[1] == "default")

@@ -65,7 +65,7 @@ CHANGES = {
     "a package is removed": Change("observer", "dpkg --remove pgbouncer", "dpkg-query -Wf '${Status}' pgbouncer"),
     "a role cannot log in": of_role("resilience_monitor", "NOLOGIN", "rolcanlogin"),
     "a role has no password": of_role("resilience_monitor", "PASSWORD NULL", "rolpassword IS NULL"),
-    "a role is a superuser": of_role("resilience_probe", "SUPERUSER", "rolsuper"),
+    "a role may replicate": of_role("resilience_probe", "REPLICATION", "rolreplication"),
     "a right is revoked": of_database(
         "REVOKE pg_monitor FROM resilience_monitor", "SELECT pg_has_role('resilience_monitor', 'pg_monitor', 'member')"
     ),

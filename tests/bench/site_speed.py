@@ -54,7 +54,7 @@ def measured(bench: Bench, copy: Path) -> Samples:
     return {
         "site_first_seconds": first,
         "site_unchanged_seconds": unchanged,
-        "redundancy_back_seconds": json.loads(report.read_text(encoding="utf-8"))["phases"]["t9"]["seconds"],
+        "redundancy_back_seconds": json.loads(report.read_text(encoding="utf-8"))["chain"]["t9"],
     }
 
 

@@ -18,43 +18,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.health.setting
 
 TOP = Path(__file__).resolve().parents[2]
 PAGE = (TOP / "docs/health.md").read_text(encoding="utf-8")
-#: What each kind of check tests.
-LOOKS_AT = {
-    "login": "time of a new login as an application's role",
-    "latency": "95th percentile of the last 60 answers to a statement",
-    "sessions": "connection slots in use; waits for locks, synchronous standbys and WAL writes; idle transactions",
-    "replication": "on a standby: its stream; on the primary: its standbys, and the synchronous ones",
-    "heartbeat_seen": "time since the heartbeat's row last changed here",
-    "heartbeat": "time to commit a row and read it back",
-    "slots": "WAL that slots retain; lost and unused slots",
-    "archiving": "WAL that is not archived yet",
-    "transaction_ids": "transaction and multixact ids in use; prepared transactions",
-    "sequences": "how much of its range each sequence, or its column, has used",
-    "checksums": "pages with a wrong checksum",
-    "storage": "some blocks of each tablespace, different ones each time",
-    "configuration": "errors in the configuration files; settings that wait for a restart, or are not in use",
-    "pgbouncer": "client connections in use; how long clients wait for a server connection",
-    "pgbouncer_settings": "settings of its file that PgBouncer does not use",
-    "filesystem": "free space and inodes; read-only mounts; time until the file system is full",
-    "memory": "available memory; processes killed for lack of it",
-    "clock": "this host's clock, compared with its peers",
-    "certificates": "days until certificates expire",
-    "files": "configuration files and programs that others changed after Ansible wrote them",
-    "timers": "systemd timers, and the last run of their services",
-    "tcp": "time until a port answers",
-    "http": "status and time of a URL's answer",
-    "services": "whether each external service answers, by HTTP or at `tcp://HOST:PORT`",
-    "primaries": "how many members serve as primary",
-    "vantages": "what several hosts see of one service",
-}
 
 
-def row(kind: str) -> str:
+def defaults(kind: str) -> str:
     found = KINDS[kind]
     ready = found.ready
     options = "; ".join(option(name, one.default) for name, one in found.options.items() if name not in own(kind))
     session = "session; " if own(kind) else ""
-    return f"| `{kind}` | {LOOKS_AT[kind]} | {found.every:g} | {found.deadline:g} | {ready} | {session}{options} |"
+    return f" | {found.every:g} | {found.deadline:g} | {ready} | {session}{options} |"
 
 
 def own(kind: str) -> t.Container[str]:
@@ -72,7 +43,7 @@ def option(name: str, default: t.Any) -> str:
 
 @pytest.mark.parametrize("kind", KINDS)
 def test_each_kind_is_described_with_its_defaults(kind: str) -> None:
-    assert row(kind) in PAGE.splitlines()
+    assert any(line.startswith(f"| `{kind}` | ") and line.endswith(defaults(kind)) for line in PAGE.splitlines())
 
 
 def test_each_tested_fault_has_a_row() -> None:

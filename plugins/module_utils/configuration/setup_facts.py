@@ -20,7 +20,12 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import OWN, PROGRAMS, UNITS
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import (
+    OWN,
+    PROGRAMS,
+    RETURNS,
+    UNITS,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.setup_rules import State
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
@@ -33,8 +38,11 @@ SHARED: t.Final = (
     f"{OWN}/*", f"{PROGRAMS}/*", f"{UNITS}/resilience-*", "/etc/passwd", "/etc/group",
     "/var/lib/fraiseql-resilience/incomplete",
 )  # fmt: skip
-#: Each run of site writes these anyway.
-UNWATCHED: t.Final = (str(RECORD), str(written_files.RECORD), f"{OWN}/layout.json", f"{OWN}/created.json")
+#: Each run of site writes the first ones anyway, and each configuration change the last two.
+UNWATCHED: t.Final = (
+    str(RECORD), str(written_files.RECORD), f"{OWN}/layout.json", f"{OWN}/created.json", RETURNS,
+    f"{UNITS}/resilience-configuration.service",
+)  # fmt: skip
 SECONDS: t.Final = 20
 #: Rights that the roles have given in one database.
 GRANTS: t.Final = """
@@ -123,6 +131,8 @@ def _file(path: str) -> str | None:
             if stat.S_ISREG(found.st_mode):
                 with owned_files.opened(Path(path)) as file:
                     content = hashlib.sha256(file.read()).hexdigest()
+    except FileNotFoundError:
+        return "absent"
     except (OSError, ResilienceError):
         return None
     return f"{found.st_mode:o} {found.st_uid} {found.st_gid} {content}"

@@ -102,6 +102,8 @@ def put_plain(client: Client, repo: int, path: str, text: str) -> None:
         login = f"user = {json.dumps(known['s3-key'] + ':' + known['s3-key-secret'])}"
         argv = ["bash", "-c", CURL, "put", *_upload(known, str(place), text.encode())]
         client.run(argv, timeout=client.timeout, user=client.user, env={"S3_LOGIN": login}, stdin=text)
+    elif known.get("type", "posix") not in ("posix", "cifs"):
+        raise UnknownError(f"the collection cannot write to repository {repo}, whose type is {known['type']}")
     else:
         # Never create the repository's own directory: its disk may not be mounted.
         if not Path(known["path"]).is_dir():

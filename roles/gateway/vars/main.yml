@@ -5,9 +5,11 @@ __gateway_members: >-
 # The hosts of the application that HAProxy routes to, with their readiness address.
 __gateway_applications: >-
   {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.applications | sort if gateway_application_port | int > 0 else [],
-       name='name', address='address', url='application_readiness_url') }}
-__gateway_urls: "{{ __gateway_applications | map(attribute='url') | map('urlsplit') }}"
-__gateway_paths: "{{ __gateway_applications | map(attribute='url') | map('regex_replace', '^[^/]*//[^/?]*/?', '/') | unique }}"
+       name='name', address='address') }}
+__gateway_ready: >-
+  {{ __gateway_applications | map(attribute='name') | map('extract', hostvars) | map(attribute='application_readiness_url', default='') }}
+__gateway_urls: "{{ __gateway_ready | map('urlsplit') }}"
+__gateway_paths: "{{ __gateway_ready | map('regex_replace', '^[^/]*//[^/?]*/?', '/') | unique }}"
 # Users of the application have a limit of their own, so that they cannot take the connections that PgBouncer needs.
 __gateway_application_connections: 1000
 # Whether PgBouncer looks up SCRAM secrets in PostgreSQL. Before version 1.20, it can do that only in the client's own database, whose

@@ -29,7 +29,7 @@ __health_login:
   sslmode: require
 # Hosts that only run the application may have no certificate, and no access to the other agents.
 __health_is_ours: "{{ __health_is_member or __health_is_gateway or __health_is_observer }}"
-__health_store: "{{ resilience_layout.repositories | selectattr('type', '==', 's3') | first | default({}) }}"
+__health_store: "{{ resilience_layout.repositories | selectattr('repo', '==', 2) | first | default({}) }}"
 # The default checks, and which hosts get them. A later check replaces an earlier one of the same name.
 __health_defaults:
   - wanted: true

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 import sys
 import typing as t
 from pathlib import Path
@@ -13,6 +14,7 @@ from pathlib import Path
 import pytest
 import yaml
 from local_play import played
+from warm_ansible import ANSIBLE
 
 LOCAL = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
 AWAY = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
@@ -155,3 +157,15 @@ def test_a_failed_run_ends_with_its_open_evidence_and_its_next_command(tmp_path:
     advised = {"fraiseql.resilience.require": {"that": "false", "message": "refused", "next_playbook": "status"}}
     said = result_of(tmp_path, OPENED, advised)
     assert "not sealed" in said and "fraiseql.resilience.status" in said, said
+
+
+@pytest.mark.parametrize("more", [{}, {"loop": [1]}], ids=["task", "loop"])
+def test_an_error_is_shown_once_with_the_default_settings(tmp_path: Path, more: dict[str, t.Any]) -> None:
+    refuse = {"fraiseql.resilience.require": {"that": "false", "message": "{{ 'no room' | upper }}"}, **more}
+    play = {"hosts": "all", "gather_facts": False, "tasks": [refuse]}
+    (tmp_path / "own.yml").write_text(yaml.safe_dump([play, {"import_playbook": "fraiseql.resilience.runbook"}]))
+    ended = subprocess.run(
+        [ANSIBLE, "-i", "a,b", "own.yml"], cwd=tmp_path, env={"LC_ALL": "C.UTF-8", "HOME": str(tmp_path)},
+        stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
+    )  # fmt: skip
+    assert (ended.stdout + ended.stderr).count("NO ROOM") == 1, ended.stdout

@@ -8,14 +8,17 @@ Programs include the code that they import.
 
 from __future__ import annotations
 
+import ast
 import grp
 import hashlib
+import io
 import json
 import os
 import pwd
 import subprocess
 import sys
 import typing as t
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -24,6 +27,7 @@ from warm_ansible import ansible_playbook
 
 from ansible_collections.fraiseql.resilience.plugins.action.files import Wanted, differing, is_revised, look
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import TOP
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 
 MAIN = b"""
@@ -36,6 +40,19 @@ OWNER, GROUP = pwd.getpwuid(os.geteuid()).pw_name, grp.getgrgid(os.getegid()).gr
 def test_packed_programs_are_reproducible() -> None:
     assert pack(MAIN) == pack(MAIN)
     assert pack(MAIN) != pack(MAIN + b"\n")
+
+
+@pytest.mark.parametrize("source", sorted(TOP.glob("roles/*/files/*.py")), ids=lambda path: path.stem)
+def test_a_packed_program_has_each_module_that_it_may_import(source: Path) -> None:
+    archive = zipfile.ZipFile(io.BytesIO(pack(source.read_bytes())))
+    nodes = [node for name in archive.namelist() for node in ast.walk(ast.parse(archive.read(name)))]
+    imported = {one.name for node in nodes if isinstance(node, ast.Import) for one in node.names}
+    for node in (one for one in nodes if isinstance(one, ast.ImportFrom)):
+        assert node.level == 0
+        imported |= {str(node.module), *(f"{node.module}.{one.name}" for one in node.names)}
+    files = {name.replace(".", "/") + ".py" for name in imported}
+    ours = {name for name in files if (TOP / name.removeprefix("ansible_collections/fraiseql/resilience/")).is_file()}
+    assert ours <= set(archive.namelist())
 
 
 # One look ------------------------------------------------------------------------------------------------------------
@@ -113,8 +130,8 @@ def test_file_names_are_quoted_for_the_shell(
 class Play:
     """A play with one task on this machine."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
+    def __init__(self, folder: Path, pipelining: bool) -> None:
+        self.folder, self.pipelining = folder, pipelining
         (folder / "files").mkdir()
         (folder / "files/say.py").write_bytes(MAIN)
         (folder / "files/same").write_bytes(b"as it is: {{ not_rendered }}\n")
@@ -132,7 +149,8 @@ class Play:
     def __call__(self, *options: str, at: int = 1) -> str:
         task = {"fraiseql.resilience.files": {"files": self.files}, "register": "made"}
         told = {"ansible.builtin.debug": {"msg": "files {{ made.changed_files | map('basename') | join(' ') }} end"}}
-        play = {"hosts": "localhost", "gather_facts": False, "vars": {"at": at}, "tasks": [task, told]}
+        variables = {"at": at, "ansible_pipelining": self.pipelining}
+        play = {"hosts": "localhost", "gather_facts": False, "vars": variables, "tasks": [task, told]}
         path = self.folder / "play.yml"
         path.write_text(yaml.safe_dump([play]))
         local = ("-i", "localhost,", "-c", "local", "-e", f"ansible_python_interpreter={sys.executable}")
@@ -142,8 +160,12 @@ class Play:
 
 
 @pytest.fixture
-def play(tmp_path: Path) -> Play:
-    return Play(tmp_path)
+def play(tmp_path: Path, request: pytest.FixtureRequest) -> Play:
+    return Play(tmp_path, getattr(request, "param", True))
+
+
+#: With pipelining, the host needs no module.
+BOTH_WAYS = pytest.mark.parametrize("play", [True, False], ids=["piped", "module"], indirect=True)
 
 
 def test_check_mode_names_every_file_and_creates_none(play: Play) -> None:
@@ -168,6 +190,7 @@ def test_check_mode_works_before_a_package_creates_the_owner(play: Play) -> None
     assert "made same say text end" in said, said
 
 
+@BOTH_WAYS
 def test_only_files_that_differ_are_written(play: Play) -> None:
     said = play()
     assert "files there made same say text end" in said, said
@@ -215,6 +238,7 @@ def test_a_file_that_cannot_be_written_is_named(play: Play) -> None:
     assert f"{play.folder}/nowhere/deep" in said
 
 
+@BOTH_WAYS
 def test_a_file_that_its_program_refuses_keeps_its_old_content(play: Play) -> None:
     play()
     text = play.files[-1]

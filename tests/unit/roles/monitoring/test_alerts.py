@@ -307,6 +307,14 @@ def test_alerts_use_only_existing_metrics(release: str) -> None:
     assert sorted(read - exported - recorded) == []
 
 
+def test_alerts_name_only_checks_that_an_agent_has() -> None:
+    defaults = yaml.safe_load((TOP / "roles/health/vars/main.yml").read_text(encoding="utf-8"))["__health_defaults"]
+    checks = {name for group in defaults for name in group["checks"]}
+    wanted = {name for rule in ALERTS.values() for name in re.findall(r'component[=!~]+"([^"]+)"', rule["expr"])}
+    assert wanted
+    assert [name for name in wanted if not any(re.fullmatch(name, check) for check in checks)] == []
+
+
 def of_agents_and_playbooks() -> set[str]:
     """Return the metrics of the health agent, and those at the end of an operation."""
     report = {

@@ -190,9 +190,10 @@ def gateway(site: Site) -> None:
     template = (TOP / "roles/gateway/templates/haproxy.cfg.j2").read_text(encoding="utf-8")
     shown = template.split("frontend metrics\n")[1].split("{% endif %}")[0]
     for name, value in {
-        "__resilience_place": ADDRESSES[loopback.OBSERVER],
+        "resilience_host.place": ADDRESSES[loopback.OBSERVER],
         "gateway_metrics_port": str(PORTS["gateway_metrics_port"]),
-        "__resilience_tls": str(site.folder / "tls"),
+        "resilience_host.tls.cert": str(site.folder / "tls/host.crt"),
+        "resilience_host.tls.ca": str(site.folder / "tls/ca.crt"),
     }.items():
         shown = shown.replace(f"{{{{ {name} }}}}", value)
     assert "{" not in shown.replace("{ path /metrics }", "")

@@ -89,6 +89,13 @@ def test_a_file_that_no_role_claims_makes_all_roles_due(host: Host, tmp_path: Pa
     assert host.ask("compared") == ["gateway", "health"]
 
 
+def test_a_deleted_file_that_no_role_writes_again_differs_only_once(host: Host, tmp_path: Path) -> None:
+    written_files.RECORD.write_text(f'{{"{tmp_path}/gone": []}}')
+    assert host.ask("compared") == ["gateway", "health"]
+    host.ask("recorded")
+    assert host.ask("compared") == []
+
+
 @pytest.mark.parametrize(("field", "value"), [("units", ["absent.service"]), ("packages", ["absent"]), ("inputs", "")])
 def test_what_was_not_well_at_the_record_stays_due(host: Host, field: str, value: t.Any) -> None:
     host.roles["health"][field] = value
