@@ -24,7 +24,7 @@
   ansible.builtin.import_playbook: ../../restore.yml
 
 - name: Create new hosts in the lost region
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Set up PostgreSQL, backups and monitoring on the new hosts
   ansible.builtin.import_playbook: ../../site.yml

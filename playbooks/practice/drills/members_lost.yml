@@ -66,7 +66,7 @@
       when: everything
 
 - name: Create new hosts for the lost members
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Restore the cluster to the newest state
   ansible.builtin.import_playbook: ../../restore.yml

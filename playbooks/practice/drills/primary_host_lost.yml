@@ -10,7 +10,7 @@
   ansible.builtin.import_playbook: ../../failover.yml
 
 - name: Create a new host for the lost primary
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Rejoin the missing members
   ansible.builtin.import_playbook: ../../rejoin.yml

@@ -32,7 +32,7 @@
       when: resilience_drill_behind_seconds | default(0) | int > 0
 
 - name: Start the host of the old primary if it is stopped
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Read which members are primary after the fault
   hosts: "resilience_observer_{{ resilience_cluster }}"

@@ -26,7 +26,7 @@
         lab_lost_region: "{{ resilience_lost_region }}"
 
 - name: Start the stopped hosts of the lost region
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Rejoin the missing members
   ansible.builtin.import_playbook: ../../rejoin.yml

@@ -11,7 +11,7 @@
   ansible.builtin.import_playbook: ../../runbooks/repository_lost/inject.yml
 
 - name: Create a new repository host
-  ansible.builtin.import_playbook: ../../lab_up.yml
+  ansible.builtin.import_playbook: ../start_hosts.yml
 
 - name: Set up PostgreSQL, backups and monitoring on the new hosts
   ansible.builtin.import_playbook: ../../site.yml

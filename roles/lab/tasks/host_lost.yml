@@ -1,5 +1,5 @@
 ---
-# The fault of the drill primary_host_lost: a host and its disks are gone at once. lab_up creates a new host.
+# The fault of the drill primary_host_lost: a host and its disks are gone at once. run.yml creates a new host.
 - name: host_lost | Check that the host belongs to this lab
   fraiseql.resilience.require:
     that: lab_lost_host in lab_hosts
