@@ -35,7 +35,7 @@ class Serving:
         problem = self.read.get(name, {}).get("agent_problem", "")
         return f"gateways cannot find {name}, because its health agent does not answer ({problem})" if problem else ""
 
-    def still_fenced(self, name: str) -> str:
+    def still_fenced(self, name: str | None) -> str:
         """That the member runs with a fence mark, in words; empty if it does not."""
         said = f"{name} runs, but is still marked as fenced, so gateways send it no client"
         return said if name in self.fenced else ""
