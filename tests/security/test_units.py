@@ -16,6 +16,7 @@ from pathlib import Path
 
 import pytest
 import yaml
+from described import DESCRIBED
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
@@ -77,7 +78,7 @@ def units(tmp_path_factory: pytest.TempPathFactory) -> dict[Path, Path]:
     tasks = [{**write, "vars": {"units": wanted}}]
     play = {"hosts": "all", "gather_facts": False, "vars_files": variables, "tasks": tasks}
     (folder / "play.yml").write_text(yaml.safe_dump([play]))
-    inventory = {"all": {"vars": LOCAL, "children": {group: {"hosts": {"one": {}}} for group in GROUPS}}}
+    inventory = {"all": {"vars": LOCAL | DESCRIBED, "children": {group: {"hosts": {"one": {}}} for group in GROUPS}}}
     (folder / "inventory.yml").write_text(yaml.safe_dump(inventory))
     given = {key: value for key, value in os.environ.items() if not key.startswith("ANSIBLE_")}
     ended = subprocess.run(

@@ -276,13 +276,13 @@ def test_a_password_with_special_characters_reaches_the_exporter(files: loopback
 
 #: Variables, and the reason why the role refuses them.
 REFUSED = [
-    ({"monitoring_receivers": [MAIL]}, "in monitoring_receivers: sev1, sev2"),
-    ({"monitoring_receivers": []}, "in monitoring_receivers: sev1, sev2, sev3"),
+    ({"monitoring_receivers": [MAIL]}, "step 1 for sev1, sev2"),
+    ({"monitoring_receivers": []}, "step 1 for sev1, sev2, sev3"),
     ({"monitoring_watchdog_url": ""}, "monitoring_watchdog_url is missing"),
     ({"monitoring_receivers": [WEBHOOK, {**MAIL, "smarthost": ""}]}, "mail needs smarthost"),
     ({"monitoring_receivers": [WEBHOOK, MAIL, {**NTFY, "name": ""}]}, "ntfy needs name"),
     ({"monitoring_receivers": [WEBHOOK, MAIL, NTFY], "responder_port": 0}, "ntfy needs the responder"),
-    ({"monitoring_receivers": [{**WEBHOOK, "step": 2}, MAIL]}, "in monitoring_receivers: sev1, sev2"),
+    ({"monitoring_receivers": [{**WEBHOOK, "step": 2}, MAIL]}, "step 1 for sev1, sev2"),
     (
         {"monitoring_receivers": [*RECEIVERS, {**WEBHOOK, "step": 2}]},
         "both escalate alerts of severity sev1.",
