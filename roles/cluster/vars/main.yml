@@ -126,7 +126,7 @@ __resilience_ports:
     - {port: "{{ resilience_host.settings.etcd_client_port }}", variable: etcd_client_port, units: [etcd.service]}
     - {port: "{{ resilience_host.settings.etcd_peer_port }}", variable: etcd_peer_port, units: [etcd.service]}
   monitoring: >-
-    {{ __resilience_monitoring_ports[:1 if 'observers' not in resilience_host.functions else 4 if resilience_layout.observers | length == 2 else 3] }}
+    {{ __resilience_monitoring_ports[: 1 if 'observers' not in resilience_host.functions else 4 if resilience_layout.observers | length == 2 else 3] }}
 # Each host has the first. Observers also have the next two, and a pair of observers has all.
 __resilience_monitoring_ports:
   - {port: "{{ resilience_host.settings.monitoring_node_port }}", variable: monitoring_node_port, units: [prometheus-node-exporter.service]}
