@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 import yaml
+from described import described
 from local_play import played
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
@@ -46,9 +47,10 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     others = ("show_drift", "plan_restarts", "choose_roles")
     chosen[0]["tasks"] = [task for task in chosen[0]["tasks"] if not any(name in str(task) for name in others)]
     (folder / "plays.yml").write_text(yaml.safe_dump(chosen, width=1000))
+    layout = described(observers=["one"], resilience_monitoring=True, backup_metrics_directory=str(folder))
     local = {
         "ansible_connection": "local", "ansible_python_interpreter": sys.executable, "configure_missing": [],
-        "owner": folder.owner(), "resilience_monitoring": True, "backup_metrics_directory": str(folder),
+        "owner": folder.owner(), "resilience_layout": layout, "resilience_host": {"secrets": []},
     }  # fmt: skip
     hosts = {name: {"wanted": text} for name, text in wanted.items()}
     if "lost" in hosts:
@@ -59,9 +61,11 @@ def changed(folder: Path, *options: str, **wanted: str) -> tuple[set[str], str]:
     for name in wanted:
         (folder / name).write_text("good")
         (folder / name).chmod(0o644)
-    groups = {"resilience_configured_lab": {"hosts": hosts}, "resilience_observer_lab": {"hosts": {"one": {}}}}
+    groups = {"resilience_configured_lab": {"hosts": hosts}}
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": local, "children": groups}}))
-    ended = played(folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab", *options)
+    ended = played(
+        folder, "plays.yml", "-e", "resilience_cluster=lab trial_cluster=lab trial_playbook=configure", *options
+    )
     assert {(folder / name).read_text() for name in wanted} == {"good"}
     return {path.stem for path in folder.glob("*.changed")}, ended.stdout + ended.stderr
 

@@ -21,6 +21,7 @@ import local_port
 import pytest
 import real_agent
 import yaml
+from described import described
 from local_play import played
 
 ALERTS = Path(__file__).resolve().parents[4] / "roles/monitoring/files/alerts.yml"
@@ -132,7 +133,8 @@ def test_agent_and_runbook_name_each_external_service_that_is_lost(tmp_path: Pat
 def verdicts(folder: Path, *ports: int) -> str:
     """Let the runbook dependency_lost ask the agents at these ports. Its output has two verdicts for each agent."""
     hosts = {f"app-{at}": {"resilience_address": "127.0.0.1", "health_port": port} for at, port in enumerate(ports)}
-    (folder / "inventory.yml").write_text(yaml.safe_dump({"resilience_applications_shop": {"hosts": hosts}}))
+    known = {"resilience_layout": described(hosts, applications=list(hosts))}
+    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts, "vars": known}}))
     tasks = [
         {"ansible.builtin.include_tasks": str(ALERTS.parents[3] / "playbooks/runbooks/dependency_lost/tasks/look.yml")},
         {"ansible.builtin.debug": {"msg": "{{ dependency_checks | map(attribute='verdict') | join(' ') }}"}},
