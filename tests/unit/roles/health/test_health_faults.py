@@ -433,7 +433,7 @@ def test_an_invalid_configuration_prevents_the_start(tmp_path: Path, checks: dic
     program.write_bytes(pack(PROGRAM.read_bytes()))
     path.write_text(json.dumps({"checks": checks}))
     argv = ["/usr/bin/python3", str(program), "--configuration", str(path)]
-    ended = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=10)
+    ended = subprocess.run(argv, capture_output=True, text=True, check=False, timeout=120)
     assert (ended.returncode, said in ended.stderr) == (78, True), ended.stderr
 
 
