@@ -84,7 +84,9 @@ NAMED = {
 }
 #: Variables with different names in the survey and in the roles.
 SAME = {
-    "{{ tls_directory }}/{{ item.name }}": "{{ resilience_host.tls.key }}",
+    "{{ tls_directory }}/ca.crt": "{{ resilience_host.tls.ca }}",
+    "{{ tls_directory }}/host.crt": "{{ resilience_host.tls.cert }}",
+    "{{ tls_directory }}/host.key": "{{ resilience_host.tls.key }}",
     "{{ verification_directory }}": VARIABLES["__resilience_places"]["verification"][0],
 }
 
