@@ -75,6 +75,7 @@ action_groups:
     - silence
     - status_info
     - training
+    - units
 # Their errors get the complete next command on the control node.
 plugin_routing:
   modules:

@@ -18,7 +18,7 @@
 
     - name: Require an observer for the plan of the restore
       fraiseql.resilience.require:
-        that: descriptor.stat.exists or not ansible_check_mode
+        that: not ansible_check_mode or 'descriptor' in setup_marks.stdout_lines
         message: >-
           The observer {{ inventory_hostname }} is a new host, so check mode cannot read the cluster's state. The restore sets up new
           hosts first, and checks its target before it stops a member
@@ -82,7 +82,7 @@
           command again
         next_variables: {}
       vars:
-        silent: "{{ prepared | rejectattr('descriptor.stat', 'defined') | map(attribute='inventory_hostname') }}"
+        silent: "{{ prepared | rejectattr('setup_marks.rc', 'defined') | map(attribute='inventory_hostname') }}"
 
     - name: Check that the restore can reach its target
       ansible.builtin.include_tasks: tasks/restore/check_restore.yml

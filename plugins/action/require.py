@@ -15,7 +15,7 @@ from ansible.plugins.action.normal import ActionModule as Normal
 from ansible.plugins.loader import action_loader
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, untrusted, waits
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, piped, untrusted, waits
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of
 
 NAMES: t.Final = ("fraiseql.resilience.require", "require")
@@ -45,6 +45,10 @@ class ActionModule(Normal):
         """Leave the conditions in ``that`` to ``assert``. ansible-core before 2.19 does not call this method."""
         own = action_loader.get(ASSERT, class_only=True) if name == "that" else super()
         return own.finalize_task_arg(name, value, templar, context)
+
+    def _low_level_execute_command(self, *given: t.Any, in_data: bytes | None = None, **named: t.Any) -> t.Any:
+        """With pipelining, ``in_data`` is the module."""
+        return super()._low_level_execute_command(*given, in_data=in_data and piped.compiled_once(in_data), **named)
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> dict[str, t.Any]:
         variables = task_vars or {}

@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+import shlex
 import typing as t
 
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
+
+ARGUMENTS: t.Final[dict[str, t.Any]] = {"cmd": {"type": "str"}, "argv": {"type": "list", "elements": "str"}}
 
 
 class ActionModule(ActionBase):
@@ -22,9 +25,11 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> dict[str, t.Any]:
         super().run(tmp, task_vars or {})
-        _validation, given = self.validate_argument_spec({"cmd": {"type": "str", "required": True}})
+        _validation, given = self.validate_argument_spec(
+            ARGUMENTS, mutually_exclusive=[list(ARGUMENTS)], required_one_of=[list(ARGUMENTS)]
+        )
         try:
-            answer = ask(self, given["cmd"])
+            answer = ask(self, given["cmd"] if given["argv"] is None else f"cd / && {shlex.join(given['argv'])}")
         except ResilienceError as error:
             return {"failed": True, "changed": False, **error.as_result()}
         failure = {"failed": True, "msg": f"The command ended with exit code {answer.rc}"} if answer.rc else {}

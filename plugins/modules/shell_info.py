@@ -25,7 +25,10 @@ options:
   cmd:
     description: The command, for a POSIX shell. It also runs in check mode, so it must not change anything.
     type: str
-    required: true
+  argv:
+    description: Instead of O(cmd), a program and its arguments. It runs in the directory C(/).
+    type: list
+    elements: str
 """
 
 EXAMPLES = r"""

@@ -44,6 +44,17 @@ sys.meta_path.insert(0, Sources())
 print(json.dumps(getattr(importlib.import_module(module), function)(params)), flush=True)
 os._exit(0)
 """
+#: A line of Ansible's wrapper around each module, and what :func:`compiled_once` adds to it.
+WRAPPER: t.Final = b"\n_ANSIBALLZ_WRAPPER = True\n"
+COMPILE_ONCE: t.Final = b"""import functools, zipimport
+if hasattr(zipimport, "_compile_source"):
+    zipimport._compile_source = functools.cache(zipimport._compile_source)
+"""
+
+
+def compiled_once(module: bytes) -> bytes:
+    """A module as Ansible sends it, but Python compiles each source once. Any other input stays as it is."""
+    return module.replace(WRAPPER, WRAPPER + COMPILE_ONCE, 1)
 
 
 class Program:

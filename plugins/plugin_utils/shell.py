@@ -31,10 +31,10 @@ class Answer(t.NamedTuple):
 
 
 def marked(command: str) -> str:
-    """The command for a POSIX shell, with marks around its output and its errors."""
+    """The command for a POSIX shell, with marks around its output and its errors. A pager would wait for a key."""
     return (
         f"exec 3>&1; printf '\\n%s\\n' {MARK}; "
-        f"errors=$(sh -c {shlex.quote(command)} 2>&1 >&3 3>&-); "
+        f"errors=$(PAGER=cat SYSTEMD_PAGER=cat sh -c {shlex.quote(command)} 2>&1 >&3 3>&-); "
         f'printf \'\\n%s %s\\n%s\\n%s\\n\' {MARK} "$?" "$errors" {MARK}'
     )
 

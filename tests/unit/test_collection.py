@@ -310,7 +310,7 @@ def test_output_of_commands_contains_no_text_of_the_login() -> None:
     mixing = [path for path in task_files() if any("ansible.builtin.raw" in task for task in tasks_of(load(path)))]
     assert mixing == []
     calls = [path for path in running_files(".py") if "_low_level_execute_command" in path.read_text(encoding="utf-8")]
-    assert sorted(path.name for path in calls) == ["piped.py", "shell.py"]
+    assert sorted(path.name for path in calls) == ["piped.py", "require.py", "shell.py"]
 
 
 def strings(value: t.Any) -> t.Iterator[str]:

@@ -75,11 +75,10 @@
   when: failover_archive.promotion is defined
 
 - name: common | judge | Read the version of pgBackRest
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: [pgbackrest, version]
   delegate_to: "{{ cluster.primary }}"
   register: backrest
-  changed_when: false
 
 - name: common | judge | Sign the evidence of the operation
   fraiseql.resilience.evidence:

@@ -1,5 +1,5 @@
 ---
-# Included on a missing member. Rewinds it if its history diverged, and makes it follow the primary. Needs: observer, descriptor,
+# Included on a missing member. Rewinds it if its history diverged, and makes it follow the primary. Needs: observer, setup_marks,
 # new_host. Registers: back.
 - name: engine_manual | rejoin_member | Rewind the member if necessary, and let it follow the primary
   fraiseql.resilience.rejoin:
@@ -36,7 +36,7 @@
     member: "{{ inventory_hostname }}"
     method: host
     state: unfenced
-  when: descriptor.stat.exists
+  when: "'descriptor' in setup_marks.stdout_lines"
 
 # Do this before PostgreSQL can start in another way, so that this member can only start as a standby.
 - name: engine_manual | rejoin_member | Start PostgreSQL on the member as a standby

@@ -1,6 +1,6 @@
 ---
 # Included on a missing member if Patroni manages the cluster. Patroni makes the member a standby again by itself: it rewinds it, or
-# restores it from the repository. Needs: descriptor, new_host, observer.
+# restores it from the repository. Needs: setup_marks, new_host, observer.
 - name: engine_patroni | rejoin_member | End the rejoin here in check mode
   ansible.builtin.meta: end_play
   when: ansible_check_mode
@@ -17,7 +17,7 @@
     member: "{{ inventory_hostname }}"
     method: host
     state: unfenced
-  when: descriptor.stat.exists
+  when: "'descriptor' in setup_marks.stdout_lines"
 
 - name: engine_patroni | rejoin_member | Start Patroni on the member
   ansible.builtin.systemd_service:

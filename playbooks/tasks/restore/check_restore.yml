@@ -3,7 +3,7 @@
 # announced. Registers: window, promised.
 - name: restore | check_restore | Store in a variable whether the repository host can be used
   ansible.builtin.set_fact:
-    repository_host: "{{ 'silent' if restore.without_repository or host.descriptor.stat is not defined else 'new' if host.new_host else 'ready' }}"
+    repository_host: "{{ 'silent' if restore.without_repository or host.setup_marks.rc is not defined else 'new' if host.new_host else 'ready' }}"
   vars:
     host: "{{ hostvars[repository] }}"
 

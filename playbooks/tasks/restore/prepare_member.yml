@@ -1,5 +1,5 @@
 ---
-# Included on a member before a restore. Sets up a new host, except its data. Needs: engine. Sets: new_host. Registers: descriptor.
+# Included on a member before a restore. Sets up a new host, except its data. Needs: engine. Sets: new_host. Registers: setup_marks.
 - name: restore | prepare_member | Check whether the host is already set up as a member
   ansible.builtin.include_tasks: ../new_host/detect_new_host.yml
 

@@ -1,6 +1,6 @@
 ---
 # Included on an observer, a gateway or the repository host during a restore. Sets up the host if it is new. Needs: host_function,
-# host_role. Sets: new_host, if the host answers. Registers: descriptor.
+# host_role. Sets: new_host, if the host answers. Registers: setup_marks.
 - name: restore | replace_host | Check whether the host is already set up
   ansible.builtin.include_tasks:
     file: ../new_host/detect_new_host.yml
@@ -9,7 +9,7 @@
       ignore_unreachable: "{{ host_function != 'observer' }}"
 
 - name: restore | replace_host | Set up the new host
-  when: descriptor.stat is defined and new_host and not ansible_check_mode
+  when: setup_marks.rc is defined and new_host and not ansible_check_mode
   block:
     - name: restore | replace_host | Read the host's Debian release
       ansible.builtin.setup:

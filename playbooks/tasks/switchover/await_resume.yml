@@ -3,15 +3,13 @@
 #
 # The gateway's hold continues if its run is killed, and may move the primary during this run. The hold has a deadline of its own.
 - name: switchover | await_resume | Wait until the gateway has resumed all clients
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: [systemctl, show, --property=ActiveState, --value, resilience-hold.service]
   delegate_to: "{{ gateway }}"
   register: hold_seen
   until: hold_seen.stdout | default('') not in ['active', 'activating', 'deactivating']
   retries: 60
   delay: 1
-  changed_when: false
-  check_mode: false
   # Ignore a gateway that cannot be reached: this run holds no clients there. A switchover checks the gateway again and reports the error.
   failed_when: hold_seen.stdout | default('') in ['active', 'activating', 'deactivating']
   ignore_unreachable: true

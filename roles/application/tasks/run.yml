@@ -3,8 +3,5 @@
   ansible.builtin.meta: flush_handlers
 
 - name: run | Start and enable the application
-  ansible.builtin.include_role:
-    name: fraiseql.resilience.cluster
-    tasks_from: units.yml
-  vars:
-    resilience_units: ["{{ __application_unit }}"]
+  fraiseql.resilience.units:
+    names: ["{{ __application_unit }}"]

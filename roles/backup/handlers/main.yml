@@ -1,17 +1,12 @@
 ---
 - name: Restart the backup timers
-  ansible.builtin.systemd_service:
-    name: "resilience-backup@{{ item }}.timer"
+  fraiseql.resilience.units:
+    names: "{{ __backup_timer_units }}"
     state: restarted
-    enabled: true
-    daemon_reload: true
-  loop: "{{ __backup_timers | list }}"
   when: not ansible_check_mode
 
 - name: Restart the backup metrics timer
-  ansible.builtin.systemd_service:
-    name: resilience-backup-metrics.timer
+  fraiseql.resilience.units:
+    names: [resilience-backup-metrics.timer]
     state: restarted
-    enabled: true
-    daemon_reload: true
   when: not ansible_check_mode

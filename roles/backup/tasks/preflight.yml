@@ -22,18 +22,16 @@
       {{ names }}
 
 - name: preflight | Test the calendars of the backup schedule with systemd
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: "{{ ['systemd-analyze', 'calendar'] + backup_schedule | map(attribute='calendar') }}"
   register: __backup_calendars
-  changed_when: false
   failed_when: false
-  check_mode: false
 
 - name: preflight | Check that systemd accepts the calendars of the backups
   fraiseql.resilience.require:
     that: __backup_calendars.rc == 0
     message: >-
       systemd does not accept a calendar in backup_schedule. Given: {{ backup_schedule | map(attribute='calendar') | join('; ') }}. Error:
-      {{ __backup_calendars.stderr | default(__backup_calendars.msg, true) }}. Possible: calendars such as '*-*-* 01:30:00 UTC' or 'Sun *-*-* 03:30:00 UTC'
+      {{ __backup_calendars.stderr }}. Possible: calendars such as '*-*-* 01:30:00 UTC' or 'Sun *-*-* 03:30:00 UTC'
     kind: input
     next_step: correct backup_schedule, and test each calendar with systemd-analyze calendar

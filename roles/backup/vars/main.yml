@@ -27,3 +27,5 @@ __backup_timer_files: >-
         'template': 'resilience-backup@.timer.j2', 'vars': {'timer': {'name': name, 'calendar': calendar}}}) -%}
   {%- endfor -%}
   {{ files }}
+__backup_timer_units: >-
+  {{ __backup_timers | map('regex_replace', '^(.*)$', 'resilience-backup@\1.timer') }}

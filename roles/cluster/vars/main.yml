@@ -26,19 +26,6 @@ __resilience_patroni_password: "{{ ('patroni of ' ~ resilience_cluster ~ ': ' ~ 
 __resilience_missing: >-
   {{ resilience_packages | difference(__resilience_there.stdout_lines | select('match', 'installed ')
      | map('regex_replace', '^installed ', '')) }}
-# These evaluate the output of tasks/units.yml. "down" are units to start or enable, "left" are old units to remove. In check
-# mode, "down" leaves out units whose file the run would still create.
-__resilience_units_shown: "{{ (__resilience_shown.stdout_lines | join('\n')).split('\n\n') | map('trim') | select('match', 'Id=') }}"
-__resilience_units_well: >-
-  {{ __resilience_units_shown | select('search', '(?m)^UnitFileState=enabled$') | select('search', '(?m)^ActiveState=active$')
-     | select('search', '(?m)^NeedDaemonReload=no$') | map('regex_search', '(?m)(?<=^Id=).*$') }}
-__resilience_units_made: >-
-  {{ __resilience_units_shown | select('search', '(?m)^LoadState=loaded$') | map('regex_search', '(?m)(?<=^Id=).*$') }}
-__resilience_units_down: >-
-  {{ resilience_units | reject('in', __resilience_units_well)
-     | select('in', __resilience_units_made if ansible_check_mode else resilience_units) }}
-__resilience_units_left: >-
-  {{ __resilience_shown.stdout_lines | select('match', 'there ') | map('regex_replace', '^there ', '') | difference(resilience_units) }}
 # tasks/describe.yml runs again if any of these values changes. An operation describes the cluster without the hosts' facts.
 __resilience_describing: >-
   {{ [resilience_cluster, resilience_postgresql_version, resilience_ha_engine, resilience_stanza, resilience_objectives,

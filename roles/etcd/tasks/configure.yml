@@ -1,11 +1,9 @@
 ---
 - name: configure | Check whether etcd runs
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: [systemctl, is-active, etcd.service]
   register: __etcd_there
-  changed_when: false
   failed_when: false
-  check_mode: false
 
 - name: configure | Let systemd start etcd again after an error
   fraiseql.resilience.files:

@@ -5,31 +5,27 @@
 
 # HAProxy comes first, so that PgBouncer reconnects through the new HAProxy process.
 - name: Restart HAProxy
-  ansible.builtin.systemd_service:
-    name: haproxy.service
+  fraiseql.resilience.units:
+    names: [haproxy.service]
     state: restarted
-    enabled: true
-    daemon_reload: true
   when: not ansible_check_mode
 
 - name: Reload HAProxy
-  ansible.builtin.systemd_service:
-    name: haproxy.service
+  fraiseql.resilience.units:
+    names: [haproxy.service]
     state: reloaded
   notify: Reconnect PgBouncer through HAProxy
   when: not ansible_check_mode
 
 - name: Restart PgBouncer
-  ansible.builtin.systemd_service:
-    name: pgbouncer.service
+  fraiseql.resilience.units:
+    names: [pgbouncer.service]
     state: restarted
-    enabled: true
-    daemon_reload: true
   when: not ansible_check_mode
 
 - name: Reload PgBouncer
-  ansible.builtin.systemd_service:
-    name: pgbouncer.service
+  fraiseql.resilience.units:
+    names: [pgbouncer.service]
     state: reloaded
   when: not ansible_check_mode
 

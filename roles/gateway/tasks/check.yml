@@ -1,6 +1,6 @@
 ---
 - name: check | Wait until a session through the gateway reaches the primary
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: [/usr/local/lib/fraiseql-resilience/hold_clients.py, --look]
   register: __gateway_look
   until: >-
@@ -8,5 +8,4 @@
     and (not (gateway_require_primary | bool) or (__gateway_look.stdout | from_json).primary is not none)
   retries: 10
   delay: 1
-  changed_when: false
   when: not ansible_check_mode

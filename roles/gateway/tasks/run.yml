@@ -3,8 +3,5 @@
   ansible.builtin.meta: flush_handlers
 
 - name: run | Start and enable HAProxy and PgBouncer
-  ansible.builtin.include_role:
-    name: fraiseql.resilience.cluster
-    tasks_from: units.yml
-  vars:
-    resilience_units: [haproxy.service, pgbouncer.service]
+  fraiseql.resilience.units:
+    names: [haproxy.service, pgbouncer.service]

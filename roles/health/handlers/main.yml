@@ -9,27 +9,24 @@
   when: not ansible_check_mode
 
 - name: Restart the socket of the health agent
-  ansible.builtin.systemd_service:
-    name: resilience-health.socket
+  fraiseql.resilience.units:
+    names: [resilience-health.socket]
     state: restarted
-    enabled: true
   listen: Reopen the socket of the health agent
   when: not ansible_check_mode
 
 # One after the other: gateways end the sessions of a primary whose agent gives no answer for a second.
 - name: Restart the health agent
-  ansible.builtin.systemd_service:
-    name: resilience-health.service
+  fraiseql.resilience.units:
+    names: [resilience-health.service]
     state: restarted
-    enabled: true
-    daemon_reload: true
   throttle: 1
   when: not ansible_check_mode
 
 # A new agent takes over from the old one, so gateways always get an answer. Hosts that share a machine would slow each other's agents down.
 - name: Reload the health agent
-  ansible.builtin.systemd_service:
-    name: resilience-health.service
+  fraiseql.resilience.units:
+    names: [resilience-health.service]
     state: reloaded
   throttle: 1
   # With a new unit, the agent has just restarted.

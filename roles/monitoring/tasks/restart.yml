@@ -10,11 +10,10 @@
 
 # Only programs with changed files restart. All of them use resilience-web.yml.
 - name: restart | Restart monitoring programs whose configuration changed
-  ansible.builtin.systemd_service:
-    name: "{{ item }}.service"
+  fraiseql.resilience.units:
+    names: "{{ __monitoring_changed | map('regex_replace', '$', '.service') }}"
     state: restarted
-    enabled: true
-    daemon_reload: true
-  loop: >-
-    {{ __monitoring_units if __monitoring_written.changed_files | select('search', 'resilience-web[.]yml') | length > 0
-       else __monitoring_files | selectattr('dest', 'in', __monitoring_written.changed_files) | map(attribute='unit') | unique }}
+  vars:
+    __monitoring_changed: >-
+      {{ __monitoring_units if __monitoring_written.changed_files | select('search', 'resilience-web[.]yml') | length > 0
+         else __monitoring_files | selectattr('dest', 'in', __monitoring_written.changed_files) | map(attribute='unit') | unique }}

@@ -7,8 +7,5 @@
   when: __monitoring_written is changed and not ansible_check_mode
 
 - name: run | Start and enable the monitoring programs
-  ansible.builtin.include_role:
-    name: fraiseql.resilience.cluster
-    tasks_from: units.yml
-  vars:
-    resilience_units: "{{ __monitoring_units | map('regex_replace', '$', '.service') }}"
+  fraiseql.resilience.units:
+    names: "{{ __monitoring_units | map('regex_replace', '$', '.service') }}"

@@ -1,6 +1,6 @@
 ---
 - name: check | Wait until the pgBackRest server answers over TLS
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv:
       - runuser
       - --user={{ pgbackrest_user }}
@@ -10,9 +10,8 @@
       - "{{ resilience_address }}"
       - --tls-server-port={{ pgbackrest_port }}
       - --io-timeout=5
-    chdir: /
   register: __pgbackrest_ping
   until: __pgbackrest_ping.rc == 0
   retries: 5
   delay: 1
-  changed_when: false
+  when: not ansible_check_mode

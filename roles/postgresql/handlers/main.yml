@@ -1,6 +1,6 @@
 ---
 - name: Reload PostgreSQL
-  ansible.builtin.systemd_service:
-    name: "{{ __postgresql_unit }}"
+  fraiseql.resilience.units:
+    names: ["{{ __postgresql_unit }}"]
     state: reloaded
   when: __postgresql_has_data | bool

@@ -2,14 +2,11 @@
 # Restarts the members of the play one after the other, in an order in which every standby can follow. The playbooks site and configure
 # include this file. With __postgresql_planning, it restarts nothing. Sets: postgresql_restart_plan.
 - name: restarts | List PostgreSQL settings that wait for a restart
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: "{{ __postgresql_ask + ['--command=' ~ __postgresql_waiting_question] }}"
-    chdir: /
   register: __postgresql_said
-  changed_when: false
   # The query fails if no server runs: the member has no data, or is not set up yet in check mode.
   failed_when: false
-  check_mode: false
 
 # PostgreSQL does not know a file that is not written yet. If site has skipped this role, there is no new file.
 - name: restarts | Add the member's new configuration file to the answer

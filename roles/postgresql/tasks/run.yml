@@ -11,15 +11,12 @@
   ansible.builtin.meta: flush_handlers
 
 - name: run | Read whether the member is the primary or a standby
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: "{{ __postgresql_ask + ['--command=' ~ __postgresql_question] }}"
-    chdir: /
   register: __postgresql_answer
   until: __postgresql_answer.rc == 0
   retries: "{{ postgresql_start_timeout_seconds }}"
   delay: 1
-  changed_when: false
-  check_mode: false
   when: __postgresql_has_data | bool
 
 - name: run | Check that data checksums are on

@@ -1,6 +1,6 @@
 ---
 - name: Reload PostgreSQL's replication settings
-  ansible.builtin.systemd_service:
-    name: "{{ resilience_host.postgresql.unit }}"
+  fraiseql.resilience.units:
+    names: ["{{ resilience_host.postgresql.unit }}"]
     state: reloaded
   when: "'data' in __replication_there.stdout_lines and not ansible_check_mode"

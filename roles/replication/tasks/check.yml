@@ -1,13 +1,11 @@
 ---
 - name: check | Wait until the member is the primary or streams from it
-  ansible.builtin.command:
+  fraiseql.resilience.shell_info:
     argv: "{{ __replication_ask + ['--command=' ~ __replication_question] }}"
-    chdir: /
   register: __replication_answer
   until: __replication_answer.rc == 0 and (__replication_answer.stdout | from_json).well
   retries: "{{ replication_streaming_timeout_seconds }}"
   delay: 1
-  changed_when: false
 
 - name: check | Check that all members belong to one primary
   fraiseql.resilience.require:

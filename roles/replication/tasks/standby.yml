@@ -7,10 +7,8 @@
   when: "'data' not in __replication_there.stdout_lines and not ansible_check_mode"
 
 - name: standby | Start and enable PostgreSQL on the standby
-  ansible.builtin.systemd_service:
-    name: "{{ resilience_host.postgresql.unit }}"
-    enabled: true
-    state: started
+  fraiseql.resilience.units:
+    names: ["{{ resilience_host.postgresql.unit }}"]
   when: "'data' not in __replication_there.stdout_lines"
 
 - name: standby | Reload PostgreSQL if its configuration changed

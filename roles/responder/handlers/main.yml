@@ -1,7 +1,6 @@
 ---
 - name: Restart the responder
-  ansible.builtin.systemd_service:
-    name: resilience-responder.service
+  fraiseql.resilience.units:
+    names: [resilience-responder.service]
     state: restarted
-    daemon_reload: true
   when: not ansible_check_mode

@@ -4,10 +4,7 @@
     daemon_reload: true
 
 - name: Restart the timers of the backup verification
-  ansible.builtin.systemd_service:
-    name: "{{ item }}"
+  fraiseql.resilience.units:
+    names: "{{ __verification_timers }}"
     state: restarted
-    enabled: true
-    daemon_reload: true
-  loop: "{{ __verification_timers }}"
   when: not ansible_check_mode

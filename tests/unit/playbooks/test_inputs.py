@@ -166,7 +166,7 @@ def test_each_variable_that_a_user_may_set_is_declared() -> None:
     optional = re.compile(r"(?<!groups\.)(?<!facts\.)\bresilience_\w+(?= \| default| is (?:not )?defined)")
     asked = re.compile(r"""(?:setting|get)\("(resilience_\w+)"\)""")
     read = {name for text in TEXTS.values() for name in [*optional.findall(text), *asked.findall(text)]}
-    set_by_tasks = {"resilience_layout", "resilience_probe", "resilience_units_kind"}
+    set_by_tasks = {"resilience_layout", "resilience_probe"}
     assert read - DECLARED.options.keys() == set_by_tasks
 
 

@@ -255,7 +255,7 @@ def test_a_rejoin_ends_with_the_advice_of_the_member_that_failed(tmp_path: Path)
     recorded = named("rejoin", "List members that do not stream and hosts with incomplete setup")
     judged = named("rejoin", "Check that every reachable member has rejoined")
     back = {"failed": True, "msg": "it is damaged. Next: move it", "next_playbook": "rejoin", "next_shell": "mv a b"}
-    found = {"descriptor": {"stat": {"exists": True}}, "new_host": False, "back": back}
+    found = {"setup_marks": {"stdout_lines": ["descriptor"]}, "new_host": False, "back": back}
     answers = {"ansible.builtin.set_fact": found, "delegate_to": "pg-b1", "delegate_facts": True}
     known = {"cluster": {"primary": "pg-a1", "members": []}, "returning": ["pg-b1"], "resilience_cluster": "lab"}
     code, said, _kept = run(tmp_path, [answers, recorded, judged], known)
