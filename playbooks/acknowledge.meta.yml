@@ -20,5 +20,3 @@ argument_specs:
       resilience_requester:
         description: Your name, if several people share the login.
         type: str
-    return:
-      resilience_result: The lines that end the run.

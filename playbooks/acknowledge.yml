@@ -56,11 +56,11 @@
           so there is nothing to acknowledge
         next_playbook: status
 
-    - name: Keep the end of the acknowledgement for the result
-      ansible.builtin.set_stats:
-        data:
-          resilience_result:
-            - >-
-              {{ acknowledged[0].alert }} of {{ resilience_cluster }} is acknowledged until {{ acknowledged[0].ends_at }}.{{
-              ' Acknowledged before by ' ~ acknowledged[0].before ~ '.' if acknowledged[0].before else '' }}
-            - "Next: run the playbook detect to find the runbook. To extend the acknowledgement, run this command again."
+    - name: Show until when the alert is acknowledged
+      ansible.builtin.debug:
+        msg:
+          - >-
+            {{ acknowledged[0].alert }} of {{ resilience_cluster }} is acknowledged until {{ acknowledged[0].ends_at }}.{{
+            ' Acknowledged before by ' ~ acknowledged[0].before ~ '.' if acknowledged[0].before else '' }}
+          - "Next: run the playbook detect to find the runbook. To extend the acknowledgement, run this command again."
+      register: result_lines

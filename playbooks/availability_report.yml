@@ -53,4 +53,5 @@
 
     - name: Show the availability report
       ansible.builtin.debug:
-        msg: "{{ [report.verdict, report.html, report.json] + report.checks | map(attribute='reason') }}"
+        msg: "{{ ['Verdict: ' ~ report.verdict] + report.checks | map(attribute='reason') + ['Page: ' ~ report.html] }}"
+      register: result_lines

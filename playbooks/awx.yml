@@ -213,3 +213,10 @@
         extra_data: "{{ item.extra_data }}"
       loop: "{{ controller_schedules }}"
       loop_control: *label
+
+    - name: Show what AWX has now
+      ansible.builtin.debug:
+        msg: >-
+          {{ aap_hostname }} {{ 'would have' if ansible_check_mode else 'has' }} {{ controller_templates | length }} job templates,
+          {{ controller_workflows | length }} workflows and {{ controller_schedules | length }} schedules
+      register: result_lines

@@ -25,5 +25,4 @@ argument_specs:
         default: 1
         context: {question: Number of the repository}
     return:
-      resilience_result: The lines that end the run.
       resilience_backup: The backup's line in the catalogue.

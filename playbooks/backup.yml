@@ -47,6 +47,7 @@
         msg: >-
           Repository {{ resilience_backup_repo | default(1) }}: a backup of type {{ (asked.stdout | from_json).would_take }},
           after {{ (asked.stdout | from_json).last | default('none', true) }}
+      register: result_lines
       when: ansible_check_mode
 
     - name: Wait until the backup ends
@@ -64,7 +65,6 @@
       ansible.builtin.set_stats:
         data:
           resilience_backup: "{{ backup_line }}"
-          resilience_result: ["The backup of {{ resilience_cluster }} in repository {{ resilience_backup_repo | default(1) }} has passed."]
       when: not ansible_check_mode
 
     - name: Check that the backup passed all checks
@@ -78,4 +78,10 @@
         next_shell: journalctl --no-pager --lines 50 --unit resilience-backup@{{ backup_instance }}
         next_variables: {}
         changed: true
+      when: not ansible_check_mode
+
+    - name: Show that the backup has passed
+      ansible.builtin.debug:
+        msg: The backup of {{ resilience_cluster }} in repository {{ resilience_backup_repo | default(1) }} has passed.
+      register: result_lines
       when: not ansible_check_mode

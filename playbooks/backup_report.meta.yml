@@ -18,5 +18,4 @@ argument_specs:
         type: str
         context: {question: Month}
     return:
-      resilience_result: The lines that end the run.
       resilience_backup_report: The verdict, and the paths of the page and the JSON file.

@@ -41,6 +41,10 @@
       ansible.builtin.set_stats:
         data:
           resilience_backup_report: "{{ {'verdict': report.verdict, 'html': report.html, 'json': report.json} }}"
-          resilience_result: "{{ ['Verdict: ' ~ report.verdict] + reasons + ['Page: ' ~ report.html] }}"
+
+    - name: Show the verdict of the backup report
+      ansible.builtin.debug:
+        msg: "{{ ['Verdict: ' ~ report.verdict] + reasons + ['Page: ' ~ report.html] }}"
+      register: result_lines
       vars:
         reasons: "{{ report.checks | rejectattr('verdict', '==', 'passed') | map(attribute='reason') }}"

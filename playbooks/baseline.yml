@@ -69,3 +69,9 @@
         least_samples: "{{ resilience_baseline_least_samples | default(1000) }}"
         rebase: "{{ resilience_baseline_mode | default('keep') == 'replace' }}"
         masked: "{{ resilience_incidents | default(recorded | fraiseql.resilience.incidents) }}"
+      register: computed
+
+    - name: Show the baseline of the host
+      ansible.builtin.debug:
+        msg: "{{ inventory_hostname }}: baseline {{ computed.version }}, without {{ computed.masked_samples }} samples from incidents"
+      register: result_lines

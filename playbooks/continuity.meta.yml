@@ -23,5 +23,4 @@ argument_specs:
         type: bool
         default: false
     return:
-      resilience_result: The lines that end the run.
       resilience_continuity_result: The verdict, and the paths of the page and the JSON file.

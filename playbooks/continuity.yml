@@ -13,7 +13,6 @@
       ansible.builtin.set_stats:
         data:
           resilience_continuity_result: "{{ {'verdict': checked.verdict, 'html': checked.html, 'json': checked.json} }}"
-          resilience_result: ["Verdict: {{ checked.verdict }}", "Page: {{ checked.html }}"]
 
     - name: Require a plan without contradictions
       fraiseql.resilience.require:
@@ -22,3 +21,8 @@
         kind: input
         next_step: correct the lines above or create their proof, then run this command again
         changed: "{{ not ansible_check_mode }}"
+
+    - name: Show the verdict on the plan
+      ansible.builtin.debug:
+        msg: ["Verdict: {{ checked.verdict }}", "Page: {{ checked.html }}"]
+      register: result_lines

@@ -72,3 +72,11 @@
         that: seen.error is not defined
         fail_msg: "{{ seen.msg | default('') }}"
         quiet: true
+
+    - name: Show the severity and the likeliest runbook
+      ansible.builtin.debug:
+        msg:
+          - "Verdict: {{ detection.verdict }}. Severity: {{ detection.severity or 'none' }}"
+          - "{{ 'Likeliest runbook: ' ~ detection.ranked[0].runbook if detection.ranked else '' }}"
+          - "{{ 'Next: run the command that is shown above.' if detection.next_command | default('') else '' }}"
+      register: result_lines

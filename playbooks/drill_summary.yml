@@ -20,6 +20,13 @@
             series: "{{ resilience_evidence_series }}"
             scenarios: "{{ resilience_scenarios | default([]) }}"
             repeat: "{{ resilience_repeat | default(1) | int }}"
+          register: summary
       always:
         - name: Copy the evidence to the repository host
           ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
+
+    - name: Show the verdict on the drills
+      ansible.builtin.debug:
+        msg: ["Verdict: {{ summary.verdict }}, for {{ summary.rows | length }} drills", "Evidence: {{ summary.path }}"]
+      register: result_lines
+      when: not ansible_check_mode

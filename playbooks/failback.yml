@@ -45,6 +45,7 @@
           {{ cluster.primary ~ ' is already in region ' ~ home if not away
              else 'the primary would move from ' ~ cluster.primary ~ ' to region ' ~ home
                   ~ (', as soon as a member there follows' if ready | length == 0 else '') }}
+      register: result_lines
       when: ansible_check_mode
       vars: *home
 

@@ -166,6 +166,7 @@
               {{ plan.msg }}; {{ fence.proof or 'NOT FENCED' }}; {{ carried.ahead_bytes ~ ' bytes of WAL come from ' ~ carried.holder
               if carried.ahead_bytes | default(0) > 0 else 'no other host has more WAL' }}{{
               '; the repository host ' ~ repository ~ ' is lost' ~ (' with its region' if in_lost_region else '') if repository_away else '' }}
+          register: result_lines
           when: ansible_check_mode
 
         - name: End the failover here in check mode
@@ -331,4 +332,5 @@
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
           {% for warning in warnings %}WARNING: {{ warning }}. {% endfor %}
           {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
+      register: result_lines
       when: not nested

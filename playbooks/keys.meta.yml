@@ -9,5 +9,3 @@ argument_specs:
       ansible-playbook -i inventory.yml fraiseql.resilience.keys -e resilience_cluster=orders
     includes: [known_cluster]
     options: {}
-    return:
-      resilience_result: The lines that end the run.

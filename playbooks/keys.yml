@@ -52,10 +52,10 @@
           {% endfor %}
           {{ found | to_json }}
 
-    - name: Keep the state of each key for the result
-      ansible.builtin.set_stats:
-        data:
-          resilience_result: "{{ escrow.checks | map(attribute='reason') + ['Verdict: ' ~ escrow.verdict] }}"
+    - name: Show the state of each key
+      ansible.builtin.debug:
+        msg: "{{ escrow.checks | map(attribute='reason') + ['Verdict: ' ~ escrow.verdict] }}"
+      register: result_lines
 
     - name: Check that key escrow has every encryption key
       fraiseql.resilience.require:

@@ -11,3 +11,9 @@
       ansible.builtin.include_role:
         name: fraiseql.resilience.lab
         tasks_from: remove
+
+    - name: Show that the lab is removed
+      ansible.builtin.debug:
+        msg: The lab is removed. Its container image stays
+      register: result_lines
+      when: not ansible_check_mode

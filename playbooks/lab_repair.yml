@@ -63,3 +63,8 @@
           {{ cluster.hazards | default([{'detail': 'the observer could not look at the cluster'}]) | map(attribute='detail')
              + window.checks | default([{'verdict': 'unknown', 'reason': 'the repositories could not be read'}])
                | selectattr('verdict', '!=', 'passed') | map(attribute='reason') }}
+
+    - name: Show where the state of the lab is
+      ansible.builtin.debug:
+        msg: The faults have ended. {{ lab_directory | default('.lab') | realpath }}/condition.json says what is still wrong
+      register: result_lines

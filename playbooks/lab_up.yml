@@ -8,3 +8,9 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
   roles:
     - role: fraiseql.resilience.lab
+  tasks:
+    - name: Show the inventory of the lab
+      ansible.builtin.debug:
+        msg: "Next: set up the cluster with make site, or use the inventory {{ lab_path }}/inventory.yml"
+      register: result_lines
+      when: not ansible_check_mode

@@ -76,6 +76,7 @@
         msg: >-
           {{ returning | join(', ') | default('no member', true) }} would rejoin and follow
           {{ cluster.primary }} on timeline {{ cluster.timeline }}
+      register: result_lines
       when: ansible_check_mode
 
     # This is a list, because a group would keep the hosts of an earlier rejoin in the same run.
@@ -248,6 +249,7 @@
         msg: >-
           WARNING: {{ cut_off | join(' and ') }} cannot reach a repository, so it stays left out there. Next: repair the repository that
           the playbook status names, or the connection to it, then run this command again.
+      register: result_lines
       when: not ansible_check_mode and cut_off | length > 0
 
     - name: Count the rows that this run has set aside

@@ -36,5 +36,3 @@ argument_specs:
         type: float
         default: 8
         context: {setting: true}
-    return:
-      resilience_result: The lines that end the run.

@@ -36,10 +36,10 @@
       ansible.builtin.debug:
         var: audit.checks
 
-    - name: Keep the verdict of the audit for the result
-      ansible.builtin.set_stats:
-        data:
-          resilience_result: ["Verdict: {{ audit.verdict }}, from {{ audit.checks | length }} checks of the bucket"]
+    - name: Show the verdict of the audit
+      ansible.builtin.debug:
+        msg: "Verdict: {{ audit.verdict }}, from {{ audit.checks | length }} checks of the bucket"
+      register: result_lines
 
     - name: Check that the bucket of repository 2 passed the audit
       fraiseql.resilience.require:

@@ -60,6 +60,7 @@
           {{ brought_back.objects }} objects, {{ (brought_back.bytes / 1048576) | round(1) }} MB, would return to their versions
           from before {{ brought_back.before or 'now: nothing is damaged' }} ({{ brought_back.actions | to_json }}); found:
           {{ damaged.reason }}
+      register: result_lines
       when: ansible_check_mode
 
     - name: Record when repository 2 was recovered

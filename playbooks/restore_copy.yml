@@ -75,6 +75,7 @@
               {{ resilience_copy_host }} can run a copy of {{ time }} from backup {{ served.label }}, along timeline
               {{ window.target.timeline }}. The copy needs
               {{ served.room.needed_bytes // 1048576 }} MB, and {{ served.room.free_bytes // 1048576 }} MB are free.
+          register: result_lines
           when: ansible_check_mode
 
         - name: Show how to connect to the copy
@@ -87,4 +88,5 @@
               - ssh -N -L 15432:{{ served.socket }} {{ hostvars[resilience_copy_host].ansible_host | default(resilience_copy_host) }}
               - and connect to postgresql://{{ served.user }}@localhost:15432/postgres
               - The password is the last field in {{ served.passfile }} on {{ resilience_copy_host }}.
+          register: result_lines
           when: not ansible_check_mode

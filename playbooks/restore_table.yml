@@ -63,6 +63,7 @@
           {{ window.target.timeline }}. The temporary copy needs
           {{ (extracted.room.needed_bytes / 1048576) | round | int }} MB, and {{ (extracted.room.free_bytes / 1048576) | round | int }} MB
           are free.
+      register: result_lines
       when: ansible_check_mode
 
     - name: Report the restored tables

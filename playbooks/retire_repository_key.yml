@@ -66,6 +66,7 @@
         msg: >-
           repositories {{ repos | join(' and ') }} (key {{ (earlier | first).passphrase | fraiseql.resilience.key_id }}) would be deleted;
           {{ judged.checks | map(attribute='reason') | join('; ') }}
+      register: result_lines
       when: ansible_check_mode
 
     # pgBackRest deletes a stanza only after pgbackrest stop. With its own lock directory, this stop does not affect other pgBackRest

@@ -60,6 +60,7 @@
              else ((['a certificate until ' ~ given.certificate.expires_utc] if news.certificate else [])
                    + (['the authority ' ~ given.authorities | map(attribute='subject') | join(', ')] if news.authority else []))
                   | join(' and ') }}
+      register: result_lines
       vars:
         news:
           certificate: "{{ installed.certificate.fingerprint != given.certificate.fingerprint }}"

@@ -152,6 +152,7 @@
         msg: >-
           Programs will log in as {{ turn.present | join(', ') }}, with the new passwords. After that, PostgreSQL refuses
           {{ turn.earlier | join(', ') | default('no other role, because an earlier run did that', true) }}
+      register: result_lines
       when: ansible_check_mode
 
     - name: Wait until standbys stream and archiving works

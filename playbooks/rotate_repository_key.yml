@@ -179,6 +179,7 @@
              ~ ' MB; what the earlier key encrypted stays restorable as repositories '
              ~ (resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
                 old=resilience_cipher_passphrases_old) | rejectattr('written') | map(attribute='repos') | flatten | join(', ')) }}
+      register: result_lines
       when: ansible_check_mode
 
     - name: Record when the key rotation was decided

@@ -48,3 +48,9 @@
         next_playbook: "{{ told.failed_playbook | default(omit, true) }}"
         changed: true
       when: told.verdict is defined
+
+    - name: Show how the runbook has ended
+      ansible.builtin.debug:
+        msg: "{{ told.msg }}"
+      register: result_lines
+      when: told.verdict is defined

@@ -42,5 +42,3 @@ argument_specs:
         description: Whether the hosts of a running cluster undo a bad configuration by themselves.
         type: bool
         default: true
-    return:
-      resilience_result: The lines that end the run, with the address of each gateway.

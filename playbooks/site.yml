@@ -190,6 +190,7 @@
     - name: Show the plan of the adoption again
       ansible.builtin.debug:
         msg: "{{ __resilience_adoption_shown.msg }}"
+      register: result_lines
       when: ansible_check_mode and __resilience_adoption_shown.msg is defined
 
 - name: Record how the cluster is set up

@@ -18,5 +18,4 @@ argument_specs:
         description: File for the result as JSON.
         type: path
     return:
-      resilience_result: The lines that end the run.
       resilience_status: The result as JSON.

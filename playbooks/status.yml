@@ -41,7 +41,6 @@
       ansible.builtin.set_stats:
         data:
           resilience_status: "{{ ready.status }}"
-          resilience_result: ["Verdict: {{ ready.verdict }}. {{ ready.summary }}"]
 
     - name: Check that clients can write and the cluster can be recovered
       fraiseql.resilience.require:
@@ -55,3 +54,8 @@
              ~ 'playbook site' if ready.status.engine is none else omit }}
         next_playbook: "{{ ready.status.next_playbook | default(omit, true) }}"
         next_variables: "{{ ready.status.next_variables | default(omit, true) }}"
+
+    - name: Show the verdict on the cluster
+      ansible.builtin.debug:
+        msg: "Verdict: {{ ready.verdict }}. {{ ready.summary }}"
+      register: result_lines

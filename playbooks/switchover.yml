@@ -62,6 +62,7 @@
     - name: Show that the plan is to finish an earlier switchover
       ansible.builtin.debug:
         msg: "An earlier switchover has made {{ cluster.primary }} primary. This run would finish it, and start no other one"
+      register: result_lines
       when: ansible_check_mode and earlier is changed
 
     - name: End that plan here

@@ -105,6 +105,7 @@
           {{ item.target.value | default('–') }}, {{ (item.room.needed_bytes | default(0) / 1048576) | round | int }} MB needed,
           {{ (item.room.free_bytes | default(0) / 1048576) | round | int }} MB free, about
           {{ item.predicted_seconds | default('an unknown number of', true) }} s
+      register: result_lines
       loop: "{{ verified.results }}"
       loop_control:
         label: "repository {{ item.repo }}"

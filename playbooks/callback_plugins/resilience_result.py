@@ -58,6 +58,7 @@ class CallbackModule(CallbackBase):
         self._silent: set[str] = set()
         self._observers: set[str] = set()
         self._of_evidence: list[str] = []
+        self._own_lines: list[str] = []
         self._failures: dict[str, closing.Failure] = {}
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
@@ -89,6 +90,9 @@ class CallbackModule(CallbackBase):
         _judge(result, failed=False)
         if result.task.action in EVIDENCE and result.result.get("sealed"):
             self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
+        elif result.task.register == closing.OWN_LINES:
+            for one in result.result.get("results", [result.result]):
+                self._own_lines += closing.of_message(one.get("msg"))
 
     def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:  # noqa: ARG002
         _judge(result, failed=True)
@@ -120,12 +124,13 @@ class CallbackModule(CallbackBase):
             self._end(nothing_done())
 
     def _say_result(self, stats: t.Any) -> None:
-        lines = list(self._of_evidence)
+        failed = bool(stats.failures or self._silent)
+        lines = ["This run has failed."] if failed and self._of_evidence else []
+        lines += [] if failed or not self._worked else dict.fromkeys(self._own_lines)
+        lines += self._of_evidence
         if left_open := current.opened():
             lines.append(f"Evidence, not sealed: {left_open.path}")
         lines += closing.of_failures({host: one for host, one in self._failures.items() if stats.failures.get(host)})
-        if self._worked and not stats.failures and not self._silent:
-            lines += dict.fromkeys(stats.custom.get("_run", {}).get(closing.OWN_LINES, []))
         if lines:
             self._display.banner("RESULT")
             self._display.display("\n".join(lines))

@@ -226,3 +226,10 @@
         # A host that was skipped or did not answer has a result without the incident.
         copied: >-
           {{ keepers | map('extract', hostvars) | selectattr('kept.incident', 'defined') | map(attribute='inventory_hostname') }}
+
+    - name: Show which incidents are open
+      ansible.builtin.debug:
+        msg:
+          - "{{ 'Incident: ' ~ incident.incident if incident.incident | default('') else '' }}"
+          - "Open incidents: {{ incident.open | default([]) | join(', ') | default('none', true) }}"
+      register: result_lines

@@ -20,3 +20,8 @@
         tasks_from: receivers.yml
       vars:
         __monitoring_again: true
+
+    - name: Show that the receivers have the message
+      ansible.builtin.debug:
+        msg: "Each receiver {{ 'would get' if ansible_check_mode else 'has accepted' }} a TEST message from {{ inventory_hostname }}"
+      register: result_lines

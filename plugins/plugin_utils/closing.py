@@ -8,13 +8,18 @@ from __future__ import annotations
 import typing as t
 from collections.abc import Iterator, Mapping
 
-#: A playbook without evidence passes its own lines to set_stats under this name.
-OWN_LINES: t.Final = "resilience_result"
+#: If a task of the module debug registers this name, the end of a successful run repeats its message.
+OWN_LINES: t.Final = "result_lines"
 
 
 class Failure(t.NamedTuple):
     task: str
     next_command: str | None
+
+
+def of_message(message: t.Any) -> list[str]:
+    """The lines of a message of the module debug, without empty ones."""
+    return [line for one in (message if isinstance(message, list) else [message]) if (line := str(one or "").strip())]
 
 
 def of_evidence(report: Mapping[str, t.Any], path: str) -> Iterator[str]:

@@ -27,3 +27,9 @@
         seconds: "{{ resilience_training_seconds | default(omit) }}"
         evidence: "{{ resilience_evidence_directory | default('evidence') }}"
         directory: "{{ resilience_runbook_directory | default(omit) }}"
+
+    - name: Show that the training has begun
+      ansible.builtin.debug:
+        msg: "The fault is injected. Next: find and repair it. The briefing above has the commands"
+      register: result_lines
+      when: not ansible_check_mode

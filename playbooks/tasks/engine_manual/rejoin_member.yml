@@ -15,6 +15,7 @@
 - name: engine_manual | rejoin_member | Show how the member would rejoin
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }}: {{ back.method }}, since {{ back.reason }}"
+  register: result_lines
   when: ansible_check_mode
 
 - name: engine_manual | rejoin_member | End the rejoin here in check mode

@@ -47,6 +47,7 @@
       {{ cluster.primary ~ ' has taken over' if cluster.primary is not none else 'this run would wait for Patroni' }}, and the new
       history would be protected; missing are {{ missing | join(', ') | default('none', true) }}. If no synchronous standby is left,
       commits {{ 'are blocked' if protection == 'sync_strict' else 'go on without one' }}. Unlogged tables lose all their rows
+  register: result_lines
   when: ansible_check_mode
 
 - name: engine_patroni | await_failover | End the failover here in check mode

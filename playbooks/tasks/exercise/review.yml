@@ -8,3 +8,8 @@
   ansible.builtin.set_stats:
     data:
       resilience_exercise_due: "{{ checked.due }}"
+
+- name: exercise | review | Show how much is due
+  ansible.builtin.debug:
+    msg: "Verdict on the plan: {{ checked.verdict }}. {{ checked.due | length }} tasks are due; the list is above"
+  register: result_lines

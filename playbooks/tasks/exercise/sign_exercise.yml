@@ -19,7 +19,7 @@
 
 - name: exercise | sign_exercise | Show the result of the exercise
   ansible.builtin.debug:
-    msg: "{{ exercised.report.checks | map(attribute='reason') + [sealed.verdict, sealed.path] | select }}"
+    msg: "{{ exercised.report.checks | map(attribute='reason') }}"
 
 - name: exercise | sign_exercise | Check that the exercise did not fail
   fraiseql.resilience.require:

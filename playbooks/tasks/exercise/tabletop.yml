@@ -12,3 +12,9 @@
 - name: exercise | tabletop | Sign the record
   ansible.builtin.include_tasks: sign_exercise.yml
   when: exercised.report is defined
+
+- name: exercise | tabletop | Show where the pages are
+  ansible.builtin.debug:
+    msg: "{{ exercised.files }}"
+  register: result_lines
+  when: exercised.files is defined

@@ -14,6 +14,7 @@
 - name: failover | find_earlier_failover | Show the plan to complete the earlier failover
   ansible.builtin.debug:
     msg: "{{ cluster.primary }} was promoted by an earlier run; no other member would be promoted, and its new timeline would be backed up"
+  register: result_lines
   when: ansible_check_mode and earlier.stat.exists | default(false)
 
 - name: failover | find_earlier_failover | End the failover here in check mode

@@ -12,6 +12,7 @@
       {{ ([window.target.reason if window is defined else 'its content is not known yet'] + promised.notes) | join('; ') }}; the recovery window is
       {% for one in (window | default({})).windows | default([]) %}repository {{ one.repo }}, timeline {{ one.timeline }}: {{ one.from_lsn }}
       ({{ one.from_time }}) to {{ one.to_lsn }} ({{ one.to_time | default('?', true) }}){{ '' if loop.last else '; ' }}{% endfor %}
+  register: result_lines
 
 - name: restore | show_plan | Check whether members of the lost region can be fenced
   ansible.builtin.include_tasks: fence_region.yml

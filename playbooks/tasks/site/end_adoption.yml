@@ -31,4 +31,5 @@
       - >-
         {{ lookup('fraiseql.resilience.next_command', 'site',
                   given={'postgresql_restart_allowed': true, 'postgresql_restart_primary_allowed': true}) }}
+  register: result_lines
   when: inventory_hostname == __resilience_adoption.primary and __postgresql_unarchived | default(false)

@@ -30,13 +30,26 @@
     - "'all' in ansible_run_tags and ansible_skip_tags | length == 0"
     - resilience_layout.hosts | difference(ansible_play_hosts) | length == 0
 
-- name: site | record_setup | Keep the address of the gateway and a warning for the result
-  ansible.builtin.set_stats:
-    data:
-      resilience_result: "{{ ([address] if serves else []) + ([warning] if not resilience_layout.monitoring else []) }}"
-  vars:
-    serves: "{{ inventory_hostname in resilience_layout.gateways and not ansible_check_mode }}"
-    address: "Applications connect to {{ resilience_cluster }} with: host={{ resilience_host.address }} port={{ resilience_host.settings.gateway_port }}"
-    warning: >-
+- name: site | record_setup | Warn that no person is paged
+  ansible.builtin.debug:
+    msg: >-
       No person is paged when {{ resilience_cluster }} fails or a backup does not pass, because resilience_monitoring is false.
       Next: set resilience_monitoring and monitoring_receivers in the inventory, and run the playbook site again.
+  register: result_lines
+  when: inventory_hostname == __resilience_speaker and not resilience_layout.monitoring
+
+- name: site | record_setup | Show which roles had work
+  ansible.builtin.debug:
+    msg: >-
+      {{ resilience_cluster }}: {{ ('a run would apply the roles ' if ansible_check_mode else 'applied the roles ') ~ due | join(', ')
+         if due else 'no role had work, because the hosts are as the last run left them' }}
+  vars:
+    due: "{{ resilience_layout.hosts | select('in', ansible_play_hosts) | map('extract', hostvars, 'site_roles') | flatten | unique }}"
+  register: result_lines
+  when: inventory_hostname == __resilience_speaker
+
+- name: site | record_setup | Show the address of the gateway
+  ansible.builtin.debug:
+    msg: "Applications connect to {{ resilience_cluster }} with: host={{ resilience_host.address }} port={{ resilience_host.settings.gateway_port }}"
+  register: result_lines
+  when: inventory_hostname in resilience_layout.gateways and not ansible_check_mode

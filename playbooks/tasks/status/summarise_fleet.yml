@@ -20,3 +20,10 @@
     message: "These clusters need attention, the most urgent first: {{ fleet.summary.needs_attention | join(', ') }}"
     next_step: read the findings and the next command of each cluster in the summary above
     changed: "{{ fleet_state == 'verified' and not ansible_check_mode }}"
+
+- name: status | summarise_fleet | Show the verdict on the fleet
+  ansible.builtin.debug:
+    msg:
+      - "Verdict: {{ fleet.summary.verdict }}. {{ fleet.summary.counts.passed }} of {{ fleet.summary.counts.values() | sum }} clusters passed"
+      - "{{ 'Page: ' ~ fleet.page if fleet.page else '' }}"
+  register: result_lines

@@ -19,4 +19,5 @@
 - name: switchover | plan_switchover | Show the plan of the switchover
   ansible.builtin.debug:
     msg: "{{ plan.msg }}"
+  register: result_lines
   when: ansible_check_mode or plan.not_tested | length > 0

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import sys
 import typing as t
@@ -18,6 +19,7 @@ from warm_ansible import ANSIBLE
 
 LOCAL = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
 AWAY = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
+PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 PING: t.Final = {"ansible.builtin.ping": None}
 
 
@@ -120,7 +122,7 @@ def test_a_step_of_a_runbook_does_not_speak_for_the_earlier_steps(tmp_path: Path
 
 
 OPENED: t.Final = {"fraiseql.resilience.evidence": {"state": "opened", "operation": "failover", "cluster": "orders"}}
-OWN_LINE: t.Final = {"ansible.builtin.set_stats": {"data": {"resilience_result": ["connect here"]}}}
+OWN_LINE: t.Final = {"ansible.builtin.debug": {"msg": ["connect here", ""]}, "register": "result_lines"}
 
 
 def sealed(verdict: str, **report: t.Any) -> dict[str, t.Any]:
@@ -148,6 +150,11 @@ def test_a_failure_on_several_hosts_is_one_line_and_hides_the_lines_of_a_success
     assert said.count("Fence") == 1 and "connect here" not in said, said
 
 
+def test_a_run_that_fails_after_it_has_signed_does_not_begin_with_its_verdict(tmp_path: Path) -> None:
+    said = result_of(tmp_path, OPENED, sealed("passed"), REFUSE)
+    assert said.index("has failed") < said.index("passed"), said
+
+
 def test_a_rescued_failure_is_no_result(tmp_path: Path) -> None:
     said = result_of(tmp_path, {"block": [{**REFUSE, "name": "Fence"}], "rescue": [OWN_LINE]}, hosts="all")
     assert said.count("connect here") == 1 and "Fence" not in said, said
@@ -169,3 +176,19 @@ def test_an_error_is_shown_once_with_the_default_settings(tmp_path: Path, more: 
         stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert (ended.stdout + ended.stderr).count("NO ROOM") == 1, ended.stdout
+
+
+def reached(path: Path, seen: set[Path]) -> t.Iterator[str]:
+    """The text of a playbook, and of the files that it may include."""
+    seen.add(path)
+    yield (text := path.read_text(encoding="utf-8"))
+    for name in re.findall(r"(?:import_playbook|_tasks): (?:>-\s+)?(.*\.yml)", text):
+        pattern = re.sub(r"{{.*}}", "*", name.strip('"'))
+        for other in {one.resolve() for one in path.parent.glob(pattern)} - seen:
+            yield from reached(other, seen)
+
+
+@pytest.mark.parametrize("name", [path.name for path in sorted(PLAYBOOKS.glob("*.yml")) if "." not in path.stem])
+def test_each_playbook_has_a_result(name: str) -> None:
+    texts = "".join(reached(PLAYBOOKS / name, set()))
+    assert "state: sealed" in texts or "register: result_lines" in texts
