@@ -57,3 +57,9 @@ def test_a_login_that_cannot_become_root_is_no_result_of_the_command(tmp_path: P
     assert done.returncode != 0
     assert "ops is not in the sudoers file" in done.stdout
     assert '"rc"' not in done.stdout
+
+
+def test_no_program_starts_a_pager(tmp_path: Path) -> None:
+    """Without pipelining, the command has a terminal. systemctl and psql would then wait for a key."""
+    asked(tmp_path, "echo $PAGER $SYSTEMD_PAGER", PAGER="less", SYSTEMD_PAGER="less")
+    assert answer(tmp_path)["stdout"] == "cat cat"
