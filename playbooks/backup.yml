@@ -56,11 +56,6 @@
         backup_token: "{{ (asked.stdout | from_json).asked }}"
       when: not ansible_check_mode
 
-    - name: Show the result of the backup
-      ansible.builtin.debug:
-        var: backup_line
-      when: not ansible_check_mode
-
     - name: Pass the backup's result to the next AWX workflow node
       ansible.builtin.set_stats:
         data:
@@ -82,6 +77,8 @@
 
     - name: Show that the backup has passed
       ansible.builtin.debug:
-        msg: The backup of {{ resilience_cluster }} in repository {{ resilience_backup_repo | default(1) }} has passed.
+        msg: >-
+          Verdict: passed, for the {{ backup_line.type }} backup {{ backup_line.label }} of {{ resilience_cluster }} in repository
+          {{ backup_line.repo }}. It took {{ backup_line.seconds | round(1) }} s
       register: result_lines
       when: not ansible_check_mode

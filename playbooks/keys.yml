@@ -64,5 +64,5 @@
           The encryption keys in escrow did not pass the check (verdict {{ escrow.verdict }}): {{ escrow.checks | rejectattr('verdict',
           '==', 'passed') | map(attribute='reason') | join('; ') or 'no key is in use' }}
         next_step: >-
-          {{ 'correct these errors in key escrow (resilience_key_escrow), then run this command again' if escrow.checks else omit }}
-        changed: true
+          {{ 'set resilience_key_escrow to the place of the keys, or correct these errors there. Then run this command again'
+             if escrow.checks else omit }}

@@ -68,3 +68,4 @@
       ansible.builtin.debug:
         msg: The faults have ended. {{ lab_directory | default('.lab') | realpath }}/condition.json says what is still wrong
       register: result_lines
+      when: not ansible_check_mode

@@ -11,6 +11,6 @@
   tasks:
     - name: Show the inventory of the lab
       ansible.builtin.debug:
-        msg: "Next: set up the cluster with make site, or use the inventory {{ lab_path }}/inventory.yml"
+        msg: "The lab runs. Next: run the playbook site with the inventory {{ lab_path }}/inventory.yml"
       register: result_lines
       when: not ansible_check_mode

@@ -57,5 +57,7 @@
 
     - name: Show the verdict on the cluster
       ansible.builtin.debug:
-        msg: "Verdict: {{ ready.verdict }}. {{ ready.summary }}"
+        msg:
+          - "Verdict: {{ ready.verdict }}. {{ ready.summary }}"
+          - "{{ 'Not proven yet: ' ~ ready.status.unproven | join('; ') if ready.status.unproven else '' }}"
       register: result_lines

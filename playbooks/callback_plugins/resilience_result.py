@@ -96,7 +96,8 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:  # noqa: ARG002
         _judge(result, failed=True)
-        self._failures[result.host.name] = closing.Failure(result.task.get_name(), result.result.get("next_command"))
+        advised = (result.result.get(name) for name in ("next_step", "next_command"))
+        self._failures[result.host.name] = closing.Failure(result.task.get_name(), *advised)
 
     def v2_runner_retry(self, result: t.Any) -> None:
         _judge(result, failed=False)
@@ -126,7 +127,10 @@ class CallbackModule(CallbackBase):
     def _say_result(self, stats: t.Any) -> None:
         failed = bool(stats.failures or self._silent)
         lines = ["This run has failed."] if failed and self._of_evidence else []
-        lines += [] if failed or not self._worked else dict.fromkeys(self._own_lines)
+        if self._worked and not failed:
+            plans = context.CLIARGS.get("check") and not changes.noted()
+            lines += ["This is only a plan (--check). No host was changed."] if plans else []
+            lines += dict.fromkeys(self._own_lines)
         lines += self._of_evidence
         if left_open := current.opened():
             lines.append(f"Evidence, not sealed: {left_open.path}")
@@ -174,10 +178,12 @@ def _has_shown_error(callback: t.Any) -> bool:
 
 
 def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:
+    manager = playbook.get_plays()[0].get_variable_manager()
+    mistake_rules.demand_localhost(manager._inventory.get_host("localhost").name)
     declared, names = inputs.declared(), inputs.playbooks_of(context.CLIARGS["args"], playbook._loader)
     # A mistake of one cluster must not hide the status of the others.
     fleet = bool(names) and all("resilience_clusters" in declared.inputs(name) for name in names)
-    hosts = [] if fleet else inputs.of_hosts(playbook.get_plays()[0].get_variable_manager(), given)
+    hosts = [] if fleet else inputs.of_hosts(manager, given)
     typed = {str(name): inputs.readable(value) for name, value in given.items()}
     # Each job of a workflow in AWX gets the variables of all its jobs.
     mistake_rules.demand_correct(declared, [] if "awx_workflow_job_id" in given else names, typed, hosts)

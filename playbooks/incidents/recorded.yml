@@ -231,5 +231,5 @@
       ansible.builtin.debug:
         msg:
           - "{{ 'Incident: ' ~ incident.incident if incident.incident | default('') else '' }}"
-          - "Open incidents: {{ incident.open | default([]) | join(', ') | default('none', true) }}"
+          - "{{ 'Open incidents: ' ~ incident.open | join(', ') | default('none', true) if incident.open is defined else '' }}"
       register: result_lines

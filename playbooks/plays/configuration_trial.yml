@@ -75,6 +75,15 @@
         message: "{{ configure_refused | default('') }}"
       when: ansible_check_mode
 
+    - name: Show which hosts get new files
+      ansible.builtin.debug:
+        msg: "{{ 'New configuration files for ' ~ differing | join(', ') if differing else 'No configuration file differs from the inventory' }}"
+      vars:
+        differing: >-
+          {{ ansible_play_hosts | map('extract', hostvars) | selectattr('ansible_facts.resilience_differs') | map(attribute='inventory_hostname') }}
+      register: result_lines
+      run_once: true
+
 # Members that must restart first are in the first group.
 - name: Change the configuration of one host after the other
   hosts: >-

@@ -21,7 +21,7 @@ from ansible.utils.display import Display
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import placing, written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import OWN, PROGRAMS
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ADVICE, InputError, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, piped
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, piped, unapplied
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.packed import pack
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
@@ -156,16 +156,21 @@ class ActionModule(ActionBase):
             wanted = [self._wanted(entry, task_vars or {}) for entry in given["files"]]
         except AnsibleError as error:
             return {"failed": True, **InputError(str(error)).as_result()}
+        # Only a task that notifies or registers can cause a restart.
+        kept = unapplied.list_of(task_vars or {}) if self._task.notify or self._task.register else None
         try:
-            told = ask(self, look(wanted)).stdout
+            told = ask(self, look(wanted) + (f"; echo; cat {kept}" if kept else "")).stdout
+            differ = differing(wanted, told)
+            if kept and differ and not self._task.check_mode:
+                ask(self, unapplied.adding(kept, (one.dest for one in differ)))
         except ResilienceError as error:
             return {"failed": True, **error.as_result()}
-        differ = differing(wanted, told)
         new = [one for one in differ if self._task.check_mode and not exists(one, told)]
         done = self._placed([one for one in differ if one not in new], task_vars or {})
         if done.get("failed"):
             return done
         changed = [one.dest for one in new] + done["changed_files"]
+        changed += [one.dest for one in wanted if one.dest in unapplied.listed(told) - set(changed)]
         if self._task.diff and self._task.no_log:
             for dest in changed:
                 Display().display(HIDDEN.format(host=(task_vars or {}).get("inventory_hostname"), dest=dest))
@@ -176,7 +181,7 @@ class ActionModule(ActionBase):
         return {
             **differs,
             "changed": bool(changed),
-            "changed_files": [one.dest for one in differ if one.dest in changed],
+            "changed_files": [one.dest for one in wanted if one.dest in changed],
             "diff": [shortened(one) for one in (*map(planned, new), *done["diff"])],
         }
 
@@ -207,4 +212,7 @@ class ActionModule(ActionBase):
             answer = {name: answer[name] for name in ANSWER if name in answer}
         else:
             answer = self._execute_module("fraiseql.resilience.owned_files", arguments, task_vars=variables)
+            # The call without an answer may have written the files. Their handlers must run all the same.
+            if piped.is_possible(self) and not self._task.check_mode:
+                answer |= {"changed": True, "changed_files": [one.dest for one in files]}
         return advice.completed(answer, variables)

@@ -12,7 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import units_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, unapplied
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
 ARGUMENTS: t.Final[dict[str, t.Any]] = {
@@ -38,10 +38,13 @@ class ActionModule(ActionBase):
             if not self._task.check_mode:
                 if plan.old and (removed := self._remove(plan.old, variables)).get("failed"):
                     return advice.completed(removed, variables)
-                self._run(plan.commands(), plan.due)
+                self._run(plan.commands(), list(plan.due))
+                # A role starts its units after its handlers.
+                if given["state"] == "started" and (kept := unapplied.list_of(variables)):
+                    ask(self, f"rm -f {kept}")
         except ResilienceError as error:
             return advice.failure(error, variables)
-        return {"changed": bool(plan.due or plan.old), "units": plan.due, "removed": plan.old}
+        return {"changed": bool(plan.due or plan.old), "units": list(plan.due), "removed": plan.old}
 
     def _remove(self, units: list[str], variables: dict[str, t.Any]) -> dict[str, t.Any]:
         self._run([["disable", "--now", "--", *units]], units)

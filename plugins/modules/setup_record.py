@@ -53,6 +53,11 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+left_over:
+  description: What is wrong on the host, or overrides the collection, and what no role repairs.
+  returned: success
+  type: list
+  elements: str
 due:
   description: For each role that must run, the things that differ.
   returned: if O(state=compared)
@@ -84,7 +89,7 @@ def act(params: t.Mapping[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         after = {role: state for role, state in trusted.items() if role in roles and role not in result["due"]}
     if after != before and not check_mode:
         owned_files.write(setup_facts.RECORD, json.dumps(after), mode=0o600)
-    return result
+    return {**result, "left_over": setup_rules.left_over(after)}
 
 
 def main() -> None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import typing as t
 from collections.abc import Iterator, Mapping
 
@@ -14,6 +15,7 @@ OWN_LINES: t.Final = "result_lines"
 
 class Failure(t.NamedTuple):
     task: str
+    next_step: str | None
     next_command: str | None
 
 
@@ -50,6 +52,10 @@ def of_failures(failures: Mapping[str, Failure]) -> Iterator[str]:
     :param failures: by host, the failure that ended its run.
     """
     for task in dict.fromkeys(one.task for one in failures.values()):
-        yield f"Failed on {', '.join(host for host, one in failures.items() if one.task == task)}: {task}"
-    for command in dict.fromkeys(one.next_command for one in failures.values() if one.next_command):
-        yield f"Next, after what the error above asks for:\n  {command}"
+        hosts = ", ".join(host for host, one in failures.items() if one.task == task)
+        # Ansible puts the role before the name, and a name begins with its file.
+        yield f"Failed on {hosts}: {re.split(' [:|] ', task)[-1]}. The error above says why."
+    # A command alone could mislead: its step may say what comes first, or when to run it.
+    for step, command in dict.fromkeys((one.next_step, one.next_command) for one in failures.values()):
+        if step:
+            yield f"Next: {step.rstrip('.')}." + (f"\n  {command}" if command else "")

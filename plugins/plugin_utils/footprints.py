@@ -104,14 +104,17 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         return [f"{PROGRAMS}/{name}*" for name in names]
 
     switchover = [*programs("armed_state", "gateway_word"), f"{config}/conf.d/replication.conf"]
+    # These can override archive_command, which the role pgbackrest tests.
+    settings = [f"{config}/*.conf", f"{config}/conf.d/*", f"{server['data']}/postgresql.auto.conf"]
     return {
         "etcd": [tls, "/etc/default/etcd", f"{UNITS}/etcd.service.d/*"],
         "postgresql": [
-            tls, f"{config}/*.conf", f"{config}/conf.d/resilience.conf", f"{OWN}/member.json", f"{OWN}/adopted.json",
+            tls, *settings, f"{OWN}/member.json", f"{OWN}/adopted.json",
             f"{UNITS}/{server['unit']}.d/*", STATE, *programs("guard_start", "try_postgresql"),
         ],
         "pgbackrest": [
-            tls, "/etc/pgbackrest.conf", f"{OWN}/repository.json", f"{OWN}/replication*.pgpass", STATE,
+            tls, *settings, "/etc/pgbackrest.conf", "/etc/pgbackrest/*", "/etc/pgbackrest/conf.d/*",
+            f"{OWN}/repository.json", f"{OWN}/replication*.pgpass", STATE,
             f"{UNITS}/pgbackrest.service", f"{UNITS}/resilience-receivewal.service", f"{UNITS}/resilience-expire-*",
             own["pgbackrest_log_path"], own["pgbackrest_spool_path"], own["pgbackrest_repo1_path"],
             f"{own['pgbackrest_repo1_path']}/key-*", f"{STATE}/received-wal", *programs("restore_wal", "receive_wal"),

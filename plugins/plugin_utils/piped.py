@@ -69,13 +69,17 @@ class Program:
         return PROGRAM.format(payload=self._payload, params=base64.b64encode(json.dumps(params).encode())).encode()
 
 
+def is_possible(action: ActionBase) -> bool:
+    return bool(action._is_pipelining_enabled("new"))
+
+
 def call(action: ActionBase, program: Program, params: Result, variables: Result) -> Result | None:
     """The function's result on the host of ``action``. None without pipelining, or if the call has failed.
 
     After None, run the function as a module: Ansible then finds Python and explains errors. So the function must be
     safe to repeat.
     """
-    if not action._is_pipelining_enabled("new"):
+    if not is_possible(action):
         return None
     named = str(action._templar.template(variables.get("ansible_python_interpreter", "auto")))
     python = "/usr/bin/python3" if named.startswith("auto") else named

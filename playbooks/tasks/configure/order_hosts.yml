@@ -3,7 +3,6 @@
 - name: configure | order_hosts | Show the order in which hosts are changed
   ansible.builtin.debug:
     msg: "The configuration changes on {{ ordered | join(', then ') }}"
-  register: result_lines
   vars: &ordered
     ordered: "{{ resilience_layout | fraiseql.resilience.trial_order(cluster) }}"
 

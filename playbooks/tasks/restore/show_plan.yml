@@ -14,6 +14,12 @@
       ({{ one.from_time }}) to {{ one.to_lsn }} ({{ one.to_time | default('?', true) }}){{ '' if loop.last else '; ' }}{% endfor %}
   register: result_lines
 
+- name: restore | show_plan | Show what the restore would do to the running cluster
+  ansible.builtin.debug:
+    msg: All members would stop until the restore ends, and would then have only the commits up to the target
+  register: result_lines
+  when: ansible_check_mode
+
 - name: restore | show_plan | Check whether members of the lost region can be fenced
   ansible.builtin.include_tasks: fence_region.yml
   when: ansible_check_mode

@@ -34,6 +34,7 @@
 - name: site | find_roles | Store in a variable which roles run on the host
   ansible.builtin.set_fact:
     site_roles: "{{ running }}"
+    __resilience_unapplied: /run/resilience-unapplied
     # Later tasks of the roles need no survey of a host that is as it was set up.
     __resilience_surveyed: "{{ [] if running else __resilience_parts }}"
   vars:

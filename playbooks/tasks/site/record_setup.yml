@@ -1,9 +1,10 @@
 ---
 # Imported on all hosts once their roles have run. Needs: site_roles, site_setup.
-- name: site | record_setup | Mark the host's setup as complete
+- name: site | record_setup | Mark the host's setup as complete, and all handlers as done
   fraiseql.resilience.owned_files:
-    files:
-      - {dest: /var/lib/fraiseql-resilience/incomplete, state: absent}
+    files: "{{ dict(marks | product(['absent'])) | dict2items(key_name='dest', value_name='state') }}"
+  vars:
+    marks: "{{ ['/var/lib/fraiseql-resilience/incomplete'] + [__resilience_unapplied] | product(site_roles + ['tls']) | map('join', '.') }}"
   when: site_roles | length > 0
 
 - name: site | record_setup | Record the shape of the cluster on the observers
@@ -25,10 +26,19 @@
     roles: "{{ site_setup.roles }}"
     cluster: "{{ site_setup.cluster }}"
     only: "{{ site_roles }}"
+  register: site_kept
   when:
     - site_roles | length > 0 and not ansible_check_mode and not __resilience_adopting
     - "'all' in ansible_run_tags and ansible_skip_tags | length == 0"
     - resilience_layout.hosts | difference(ansible_play_hosts) | length == 0
+
+- name: site | record_setup | Warn about problems that no role repairs
+  ansible.builtin.debug:
+    msg: "WARNING: On {{ inventory_hostname }}, {{ left_over | join('; ') }}. Next: run the playbook status."
+  vars:
+    left_over: "{{ site_kept.left_over | default(site_look.left_over) }}"
+  register: result_lines
+  when: left_over | length > 0
 
 - name: site | record_setup | Warn that no person is paged
   ansible.builtin.debug:
@@ -41,10 +51,12 @@
 - name: site | record_setup | Show which roles had work
   ansible.builtin.debug:
     msg: >-
-      {{ resilience_cluster }}: {{ ('a run would apply the roles ' if ansible_check_mode else 'applied the roles ') ~ due | join(', ')
-         if due else 'no role had work, because the hosts are as the last run left them' }}
+      {{ resilience_cluster }}: {{ 'no role had work. The playbook status checks that the cluster works' if not due
+         else (('these roles would run: ' if ansible_check_mode else 'these roles had work: ') ~ due | join(', ')
+         ~ ('' if whole else '. The tags of this run may have left a part of it out')) }}
   vars:
     due: "{{ resilience_layout.hosts | select('in', ansible_play_hosts) | map('extract', hostvars, 'site_roles') | flatten | unique }}"
+    whole: "{{ 'all' in ansible_run_tags and ansible_skip_tags | length == 0 }}"
   register: result_lines
   when: inventory_hostname == __resilience_speaker
 

@@ -14,12 +14,12 @@ import os
 import socket
 import stat
 import typing as t
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
-from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import written_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import units_rules, written_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.places_rules import (
     OWN,
     PROGRAMS,
@@ -154,16 +154,18 @@ def _packages(run: Runner) -> dict[str, str]:
     return {name: version for status, name, version in lines if status == "installed"}
 
 
-def _units(names: Iterable[str], run: Runner) -> dict[str, str]:
-    """The state of each unit that runs."""
-    argv = ["systemctl", "show", "--property=Id,ActiveState,UnitFileState,NeedDaemonReload", "--", *names]
-    shown = (_answer(lambda: run(argv, timeout=SECONDS).stdout) or "").split("\n\n")
-    units = [dict(line.split("=", 1) for line in one.splitlines()) for one in shown]
-    return {
-        one["Id"]: f"{one['UnitFileState']} {one['NeedDaemonReload']}"
-        for one in units
-        if one.get("ActiveState") == "active"
-    }
+def _units(names: Collection[str], run: Runner) -> dict[str, str]:
+    """The state of each unit that runs, with the files that override it, and with the service of a timer."""
+    asked = "--property=Id,ActiveState,UnitFileState,NeedDaemonReload,LoadState,DropInPaths"
+    argv = ["systemctl", "show", asked, "--", *names, *units_rules.services_of(names)]
+    units = units_rules.states(_answer(lambda: run(argv, timeout=SECONDS).stdout) or "")
+
+    def state(name: str) -> str:
+        parts = [units.get(one, {}) for one in (name, *units_rules.services_of([name]))]
+        loaded = (part.get(key, "") for part in parts for key in ("LoadState", "DropInPaths"))
+        return " ".join([units[name]["UnitFileState"], units[name]["NeedDaemonReload"], *loaded])
+
+    return {name: state(name) for name in names if units.get(name, {}).get("ActiveState") == "active"}
 
 
 def _questions(role: str, cluster: Mapping[str, t.Any], run: Runner) -> Iterator[tuple[str, t.Callable[[], str]]]:

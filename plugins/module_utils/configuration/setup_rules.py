@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+import json
+import re
 import typing as t
 from collections.abc import Collection, Mapping
 
@@ -13,6 +15,8 @@ State = Mapping[str, str | None]
 
 #: Roles that use the work of another role on other hosts. Old versions of PgBouncer have a list of PostgreSQL's roles.
 FOLLOWERS: t.Final = {"postgresql": ("gateway", "observer"), "pgbackrest": ("backup",)}
+#: A drop-in for a unit that the collection writes as a whole.
+DROP_IN: t.Final = re.compile(r"/\S+/(?:resilience-|pgbackrest)\S*\.d/\S+")
 
 
 def differences(recorded: Mapping[str, State], now: Mapping[str, State]) -> dict[str, list[str]]:
@@ -21,6 +25,16 @@ def differences(recorded: Mapping[str, State], now: Mapping[str, State]) -> dict
         role: _differing(recorded[role], state) if role in recorded else ["no record"] for role, state in now.items()
     }
     return {role: things for role, things in found.items() if things}
+
+
+def left_over(recorded: Mapping[str, State]) -> list[str]:
+    """What the record accepts although no role repairs it. Each run names it."""
+    states = {thing: state or "" for role in recorded.values() for thing, state in role.items()}
+    units = " ".join(state for thing, state in states.items() if thing.endswith((".service", ".socket", ".timer")))
+    return [
+        *(f"the check '{name}' does not pass" for name in json.loads(states.get("backups") or "[]")),
+        *(f"{path} overrides a unit of the collection" for path in dict.fromkeys(DROP_IN.findall(units))),
+    ]
 
 
 def hosts_by_role(roles: Mapping[str, Collection[str]], due: Mapping[str, Collection[str]]) -> dict[str, list[str]]:

@@ -116,7 +116,8 @@ def made(found: Sums, *, least_samples: int, least_hours: int, version: int, now
             f" measurements, but {least_hours} such hours are needed",
             given=f"{seen} measurements in {len(found.hours)} hours, and {found.masked} during incidents, which do not"
             " count",
-            next_step="wait until there are more measurements, or lower least_hours or least_samples",
+            next_step="wait until there are more measurements, or lower resilience_baseline_least_hours or"
+            " resilience_baseline_least_samples",
         )
     return {
         "schema": SCHEMA,

@@ -10,6 +10,8 @@ import typing as t
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.functions_rules import REPLACE_OBSERVER
 
+NO_CLUSTER: t.Final = f"check the path after -i, or add an observer to the inventory. {REPLACE_OBSERVER}"
+
 
 def confirm(
     cluster: str | None,
@@ -36,7 +38,7 @@ def confirm(
             f"there is no cluster named '{cluster}' in this inventory",
             given=f"resilience_cluster={cluster}",
             possible=possible,
-            next_step="choose one of these names" if known else f"add an observer to the inventory. {REPLACE_OBSERVER}",
+            next_step="choose one of these names" if known else NO_CLUSTER,
             next_variables=_only(known),
         )
     if destructive and confirmation != cluster:

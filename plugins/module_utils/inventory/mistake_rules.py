@@ -27,6 +27,19 @@ TEMPLATE: t.Final = re.compile(r"\{[{%]")
 TYPES: t.Final = {"bool": "true or false", "dict": "a dictionary", "float": "a number", "int": "a whole number"}
 
 
+def demand_localhost(name: str) -> None:
+    """Playbooks keep their plans in variables of localhost. Under another name, later plays would find no hosts.
+
+    :param name: the host that Ansible takes for localhost.
+    :raises InputError: the inventory has such a host, for example 127.0.0.1.
+    """
+    if name != "localhost":
+        raise InputError(
+            f"the inventory has a host {name}, and Ansible takes it for the control node",
+            next_step=f"add a host localhost with ansible_connection=local to the inventory, or rename {name}",
+        )
+
+
 def demand_correct(declared: Declared, playbooks: Sequence[str], given: Variables, hosts: Sequence[Variables]) -> None:
     """Check all variables of a run.
 

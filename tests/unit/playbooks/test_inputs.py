@@ -71,6 +71,12 @@ def test_all_mistakes_are_named_together_and_no_value_is_shown(tmp_path: Path) -
     assert "s3cret" not in said
 
 
+def test_another_name_for_the_control_node_is_refused(tmp_path: Path) -> None:
+    """The plays that read their hosts from a variable of localhost would be skipped."""
+    assert "has a host 127.0.0.1" in run(tmp_path, "rejoin", "-i", "127.0.0.1,")
+    assert not run(tmp_path, "rejoin", "-i", "127.0.0.1,localhost,")
+
+
 def test_a_mistake_of_another_cluster_stops_no_recovery(tmp_path: Path) -> None:
     assert not run(tmp_path, "failover", "-e", "resilience_cluster=orders", bills="resilience_regoin: a")
     assert "resilience_regoin" in run(tmp_path, "site", bills="resilience_regoin: a")

@@ -130,12 +130,12 @@ def sealed(verdict: str, **report: t.Any) -> dict[str, t.Any]:
     return {"fraiseql.resilience.evidence": {"state": "sealed", "report": {"checks": checks, **report}}}
 
 
-def result_of(folder: Path, *tasks: dict[str, t.Any], hosts: str = "a") -> str:
+def result_of(folder: Path, *tasks: dict[str, t.Any], hosts: str = "a", options: t.Sequence[str] = ()) -> str:
     """What follows the recap of a run with these tasks, with Ansible's default settings."""
     (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": LOCAL, "hosts": {"a": {}, "b": {}}}}))
     play = {"hosts": hosts, "gather_facts": False, "tasks": list(tasks)}
     (folder / "own.yml").write_text(yaml.safe_dump([play, {"import_playbook": "fraiseql.resilience.runbook"}]))
-    return played(folder, "own.yml").stdout.partition("\nRESULT *")[2]
+    return played(folder, "own.yml", *options).stdout.partition("\nRESULT *")[2]
 
 
 def test_a_run_ends_with_its_verdict_its_outage_and_its_evidence(tmp_path: Path) -> None:
@@ -163,7 +163,13 @@ def test_a_rescued_failure_is_no_result(tmp_path: Path) -> None:
 def test_a_failed_run_ends_with_its_open_evidence_and_its_next_command(tmp_path: Path) -> None:
     advised = {"fraiseql.resilience.require": {"that": "false", "message": "refused", "next_playbook": "status"}}
     said = result_of(tmp_path, OPENED, advised)
-    assert "not sealed" in said and "fraiseql.resilience.status" in said, said
+    assert all(part in said for part in ("not sealed", "run the playbook status", "fraiseql.resilience.status")), said
+
+
+def test_a_plan_says_that_it_is_one(tmp_path: Path) -> None:
+    assert "--check" in result_of(tmp_path, OWN_LINE, options=["--check"])
+    assert "--check" not in result_of(tmp_path, OWN_LINE)
+    assert "--check" not in result_of(tmp_path, {**WRITE, "check_mode": False}, OWN_LINE, options=["--check"])
 
 
 @pytest.mark.parametrize("more", [{}, {"loop": [1]}], ids=["task", "loop"])

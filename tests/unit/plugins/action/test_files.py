@@ -146,14 +146,14 @@ class Play:
             {"dest": f"{folder}/there/text", "content": '{"a": "{{ at }}"}\n', **own},
         ]
 
-    def __call__(self, *options: str, at: int = 1) -> str:
+    def __call__(self, *options: str, at: int = 1, python: str = sys.executable) -> str:
         task = {"fraiseql.resilience.files": {"files": self.files}, "register": "made"}
         told = {"ansible.builtin.debug": {"msg": "files {{ made.changed_files | map('basename') | join(' ') }} end"}}
         variables = {"at": at, "ansible_pipelining": self.pipelining}
         play = {"hosts": "localhost", "gather_facts": False, "vars": variables, "tasks": [task, told]}
         path = self.folder / "play.yml"
         path.write_text(yaml.safe_dump([play]))
-        local = ("-i", "localhost,", "-c", "local", "-e", f"ansible_python_interpreter={sys.executable}")
+        local = ("-i", "localhost,", "-c", "local", "-e", f"ansible_python_interpreter={python}")
         environment = {**os.environ, "ANSIBLE_NOCOLOR": "1"}
         done = ansible_playbook(self.folder, *local, str(path), *options, environment=environment)
         return done.stdout + done.stderr
@@ -173,6 +173,36 @@ def test_check_mode_names_every_file_and_creates_none(play: Play) -> None:
     assert "changed=1" in said, said
     assert "files there made same say text end" in said
     assert not (play.folder / "there").exists()
+
+
+def test_files_count_as_changed_if_the_answer_is_lost_after_they_were_written(play: Play) -> None:
+    """Otherwise, their handlers would not run."""
+    chatty = play.folder / "python"
+    chatty.write_text(f'#!/bin/sh\necho a line\nexec {sys.executable} "$@"\n')
+    chatty.chmod(0o755)
+    assert "files there made same say text end" in play(python=str(chatty))
+
+
+def test_a_handler_that_a_failed_site_has_lost_runs_in_the_next_one(tmp_path: Path) -> None:
+    file = {"dest": f"{tmp_path}/file", "content": "new", "owner": OWNER, "group": GROUP}
+    role = {
+        "tasks": [{"fraiseql.resilience.files": {"files": [file]}, "notify": "Restart"}, {"fail": {}, "when": "fails"}],
+        "handlers": [{"name": "Restart", "debug": {}}],
+    }
+    for part, tasks in role.items():
+        (tmp_path / "roles/own" / part).mkdir(parents=True)
+        (tmp_path / "roles/own" / part / "main.yml").write_text(yaml.safe_dump(tasks))
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "roles": ["own"]}]))
+
+    def restarts(**given: t.Any) -> bool:
+        given |= {"ansible_python_interpreter": sys.executable, "__resilience_unapplied": f"{tmp_path}/unapplied"}
+        options = ("-i", "localhost,", "-c", "local", "-e", json.dumps(given), "play.yml")
+        return "RUNNING HANDLER" in ansible_playbook(tmp_path, *options, environment=dict(os.environ)).stdout
+
+    assert not restarts(fails=True)
+    assert restarts(fails=False)
+    (tmp_path / "unapplied.own").unlink()
+    assert not restarts(fails=False)
 
 
 def test_the_diff_shows_configuration_but_only_names_a_bundled_program(play: Play) -> None:

@@ -18,6 +18,13 @@ from local_play import played
 
 HOST = {"lab": {"hosts": {"h1": {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}}}}
 MODULE = {"fraiseql.resilience.member_info": {"descriptor": "{{ playbook_dir }}/missing.json"}}
+#: A Python that logs which files it compiles.
+COUNTING = f"""#!{sys.executable}
+import sys
+log = open(__file__ + ".log", "w", buffering=1)
+sys.addaudithook(lambda event, given: event == "compile" and print(given[1], file=log))
+exec(sys.stdin.read())
+"""
 
 
 def run(folder: Path, *tasks: dict[str, t.Any], options: t.Sequence[str] = ()) -> dict[str, t.Any]:
@@ -74,3 +81,13 @@ def test_a_shell_command_runs_on_the_host_of_a_delegated_task(tmp_path: Path) ->
     said = run(tmp_path, {"fraiseql.resilience.silence": silence, "delegate_to": "h2", "vars": local})
     assert said["next_host"] == "h2", said
     assert re.search(r"ansible h2 .* -m shell -a '[^']+' && .*ansible-playbook ", said["next_command"])
+
+
+def test_the_host_compiles_each_source_of_a_module_once(tmp_path: Path) -> None:
+    """This relies on a line of Ansible's wrapper, and on a function of zipimport."""
+    counting = tmp_path / "python"
+    counting.write_text(COUNTING)
+    counting.chmod(0o755)
+    run(tmp_path, {**MODULE, "vars": {"ansible_pipelining": True, "ansible_python_interpreter": str(counting)}})
+    compiled = [line for line in (tmp_path / "python.log").read_text().splitlines() if line.endswith("basic.py")]
+    assert len(compiled) == 1

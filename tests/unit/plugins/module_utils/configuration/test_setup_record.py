@@ -37,6 +37,17 @@ def test_a_due_role_runs_on_all_its_hosts_with_its_followers() -> None:
     assert setup_rules.hosts_by_role(roles, {"a2": ["postgresql"]}) == {"gateway": ["obs"], "postgresql": ["a1", "a2"]}
 
 
+def test_each_run_names_what_no_role_repairs() -> None:
+    drop_in = "/etc/systemd/system/resilience-backup@2-full.timer.d/later.conf"
+    recorded = {
+        "backup": {"resilience-backup@2-full.timer": f"enabled no loaded {drop_in} loaded ", "/etc/file": None},
+        "gateway": {"haproxy.service": "enabled no loaded /etc/systemd/system/haproxy.service.d/resilience.conf"},
+        "pgbackrest": {"backups": '["WAL has no gap"]'},
+    }
+    gap, overridden = setup_rules.left_over(recorded)
+    assert "WAL has no gap" in gap and drop_in in overridden
+
+
 class Host:
     """Two roles with one file each, in a folder that also has the files that no role claims."""
 

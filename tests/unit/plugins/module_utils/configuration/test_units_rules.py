@@ -8,6 +8,7 @@ from __future__ import annotations
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration.units_rules import plan
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 
 
 def shown(name: str, *, load: str = "loaded", active: str = "active", file: str = "enabled", reload: str = "no") -> str:
@@ -36,7 +37,8 @@ ANSWER = "\n".join(UNITS.values())
         ("new", "started", ["enable", "daemon-reload", "start"]),
         ("unanswered", "started", ["enable", "daemon-reload", "start"]),
         ("well", "restarted", ["daemon-reload", "restart"]),
-        ("disabled", "reloaded", ["reload-or-restart"]),
+        ("disabled", "reloaded", ["reload"]),
+        ("stopped", "reloaded", ["start"]),
     ],
 )
 def test_what_systemctl_does(unit: str, state: str, commands: list[str]) -> None:
@@ -47,7 +49,17 @@ def test_what_systemctl_does(unit: str, state: str, commands: list[str]) -> None
     ("planning", "due"), [(False, ["stopped", "disabled", "new"]), (True, ["stopped", "disabled"])]
 )
 def test_only_units_in_another_state_are_a_change(planning: bool, due: list[str]) -> None:
-    assert plan(list(UNITS), "started", ANSWER, planning=planning).due == due
+    assert list(plan(list(UNITS), "started", ANSWER, planning=planning).due) == due
+
+
+def test_a_timer_with_a_masked_service_is_refused() -> None:
+    with pytest.raises(RefusedError, match=r"backup\.service"):
+        plan(
+            ["backup.timer"],
+            "started",
+            f"{shown('backup.timer')}\n{shown('backup.service', load='masked')}",
+            planning=False,
+        )
 
 
 def test_other_units_of_the_kind_are_removed() -> None:
