@@ -90,7 +90,7 @@ class CallbackModule(CallbackBase):
         _judge(result, failed=False)
         if result.task.action in EVIDENCE and result.result.get("sealed"):
             self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
-        elif result.task.register == closing.OWN_LINES:
+        elif str(result.task.register).endswith(closing.OWN_LINES):
             for one in result.result.get("results", [result.result]):
                 self._own_lines += closing.of_message(one.get("msg"))
 

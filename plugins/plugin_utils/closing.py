@@ -9,7 +9,7 @@ import re
 import typing as t
 from collections.abc import Iterator, Mapping
 
-#: If a task of the module debug registers this name, the end of a successful run repeats its message.
+#: If a debug task registers this name, or a role's name that ends so, the end of a successful run repeats its message.
 OWN_LINES: t.Final = "result_lines"
 
 

@@ -49,6 +49,6 @@
       {%- set _ = lines.append(lookup('fraiseql.resilience.next_command', step.playbook, given=step.variables)) -%}
       {%- endfor -%}
       {{ lines }}
-  register: result_lines # noqa: var-naming[no-role-prefix]
+  register: __postgresql_result_lines
   run_once: true
   when: postgresql_restart_plan.settings | length > 0

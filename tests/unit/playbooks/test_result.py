@@ -188,8 +188,8 @@ def reached(path: Path, seen: set[Path]) -> t.Iterator[str]:
     """The text of a playbook, and of the files that it may include."""
     seen.add(path)
     yield (text := path.read_text(encoding="utf-8"))
-    for name in re.findall(r"(?:import_playbook|_tasks): (?:>-\s+)?(.*\.yml)", text):
-        pattern = re.sub(r"{{.*}}", "*", name.strip('"'))
+    for name in re.findall(r"(?:import_playbook|_tasks): (?:>-\s+)?((?:{{[^}]*}}|[^{\n])*\.yml)", text):
+        pattern = re.sub(r"{{[^}]*}}", "*", name.strip('"'))
         for other in {one.resolve() for one in path.parent.glob(pattern)} - seen:
             yield from reached(other, seen)
 

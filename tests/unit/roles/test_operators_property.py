@@ -26,8 +26,6 @@ DESTRUCTIVE = re.compile(
 )
 #: By task: why it cannot affect files of the operator.
 ALLOWED = {
-    "cluster/left.yml: left | Stop systemd units that are no longer needed": "units named resilience-*",
-    "cluster/left.yml: left | Remove systemd units that are no longer needed": "units named resilience-*",
     "health/main.yml: Stop the health agent whose socket changes": "the collection's own unit",
     "patroni/run.yml: run | Stop systemd from starting PostgreSQL": "the unit of the surveyed cluster",
     "patroni/run.yml: run | Remove replication settings that Patroni replaces": "a file of role replication",

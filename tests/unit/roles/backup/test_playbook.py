@@ -24,7 +24,8 @@ if [ "$(cat code)" = 0 ]; then cat answer; else cat answer >&2; fi
 exit "$(cat code)"
 """
 ASKED = {"last": "A", "would_take": "full", "asked": "token"}
-LINE = {"label": "B", "verdict": "passed", "checks": [{"name": "x", "verdict": "passed", "reason": "all is well"}]}
+LINE = {"label": "B", "type": "full", "repo": 2, "seconds": 2.68, "verdict": "passed"}
+LINE["checks"] = [{"name": "x", "verdict": "passed", "reason": "all is well"}]
 
 
 def seen(percent: float | None, line: t.Any = None) -> dict[str, t.Any]:
@@ -67,7 +68,7 @@ def test_the_playbook_shows_the_progress_and_ends_with_the_result(play: t.Callab
     played = play(answers, resilience_backup_type="full", resilience_backup_repo=2)
     assert played.rc == 0, played.said
     assert "not copying: it is starting" in played.said and "42 %, 12 s, about 30 s left" in played.said
-    assert '"label": "B"' in played.said
+    assert "full backup B" in played.said.partition("RESULT")[2]
     told = "progress 2-full --token token --wait 60 --beyond"
     assert played.asked == ["ask 2-full", f"{told} 0", f"{told} 0", f"{told} 41.7"]
 

@@ -61,6 +61,7 @@ def test_a_standby_logs_in_to_its_primary_again() -> None:
     assert problems(Host(IDENTIFY_SYSTEM=None), "replication.conf") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broken", ["", "option", "passphrase", "folder"])
 def test_pgbackrest_of_a_standby_uses_its_repositories(broken: str) -> None:
     """With a real pgBackRest, because its commands and exit codes are what matters."""
