@@ -44,7 +44,8 @@
           incidents of the last 4 weeks
         kind: input
         next_step: >-
-          set resilience_baseline_weeks to 4 or less, or list the incidents of these weeks in resilience_incidents. For none, add -e '{"resilience_incidents": []}'
+          set resilience_baseline_weeks to 4 or less, or list the incidents of these weeks in resilience_incidents.
+          For none, add -e '{"resilience_incidents": []}'
 
     # An observer knows no incident from before its first record.
     - name: Check that the observers' records go back far enough
@@ -55,7 +56,8 @@
           has recorded incidents for only {{ recorded_days | int }} of the last {{ wanted_days }} days
         next_step: >-
           run this playbook again in {{ days_left }} days, set resilience_baseline_weeks to fewer weeks, or list the incidents of these
-          weeks in resilience_incidents. For none, add -e '{"resilience_incidents": []}'
+          weeks in resilience_incidents.
+          For none, add -e '{"resilience_incidents": []}'
       vars:
         wanted_days: "{{ 7 * resilience_baseline_weeks | default(4) | int }}"
         recorded_days: "{{ heard | map(attribute='days') | min | default(0) }}"

@@ -59,5 +59,7 @@
       ansible.builtin.debug:
         msg:
           - "Verdict: {{ ready.verdict }}. {{ ready.summary }}"
-          - "{{ 'Not proven yet: ' ~ ready.status.unproven | join('; ') if ready.status.unproven else '' }}"
+          - >-
+            {{ 'Checks that have no proof yet: %d. The report above shows them.' | format(ready.status.unproven | length)
+               if ready.status.unproven else '' }}
       register: result_lines
