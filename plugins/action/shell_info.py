@@ -28,8 +28,11 @@ class ActionModule(ActionBase):
         _validation, given = self.validate_argument_spec(
             ARGUMENTS, mutually_exclusive=[list(ARGUMENTS)], required_one_of=[list(ARGUMENTS)]
         )
+        command = given["cmd"] if given["argv"] is None else f"cd / && {shlex.join(given['argv'])}"
+        if environment := self._compute_environment_string():
+            command = f"export {environment}; {command}"
         try:
-            answer = ask(self, given["cmd"] if given["argv"] is None else f"cd / && {shlex.join(given['argv'])}")
+            answer = ask(self, command)
         except ResilienceError as error:
             return {"failed": True, "changed": False, **error.as_result()}
         failure = {"failed": True, "msg": f"The command ended with exit code {answer.rc}"} if answer.rc else {}
