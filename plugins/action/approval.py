@@ -34,6 +34,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundl
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_facts as sources
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust import approval_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, inputs, severities, spent
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.variables import ClusterVariables
 
@@ -54,15 +55,7 @@ VARIABLES: t.Final = {
     "awx_token": "resilience_awx_token",
     "awx_ca": "resilience_awx_ca",
 }
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "operation": {"type": "str", "required": True},
-    "runbook": {"type": "str"},
-    "cluster": {"type": "str", "required": True},
-    **{name: {"type": "str"} for name in VARIABLES},
-    "mode": {"type": "str", "choices": MODES},
-    "valid_minutes": {"type": "int"},
-    "awx_token": {"type": "str", "no_log": True},
-}
+ARGUMENTS: t.Final = documented("approval", awx_token={"no_log": True})
 VALID_MINUTES = 60
 #: The environment variables that AWX's own credential sets.
 ENVIRONMENT = {"awx_url": "CONTROLLER_HOST", "awx_token": "CONTROLLER_OAUTH_TOKEN"}

@@ -15,6 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe import availability_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import (
     availability_page,
     documents,
@@ -33,16 +34,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> Result:
         super().run(tmp, task_vars or {})
-        _validation, given = self.validate_argument_spec(
-            {
-                "name": {"type": "str", "required": True},
-                "records": {"type": "dict", "required": True},
-                "month": {"type": "str"},
-                "objectives": {"type": "dict", "default": {}},
-                "evidence": {"type": "path", "default": "evidence"},
-                "directory": {"type": "path", "default": "reports"},
-            }
-        )
+        _validation, given = self.validate_argument_spec(documented("availability_report"))
         now = time.time()
         try:
             period = periods.period_of(given["month"], now)

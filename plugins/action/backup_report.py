@@ -18,6 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.forecast_rules import Known
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import backup_page, documents
 
 Result = dict[str, t.Any]
@@ -32,18 +33,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> Result:
         self._variables = task_vars or {}
         super().run(tmp, self._variables)
-        _validation, given = self.validate_argument_spec(
-            {
-                "name": {"type": "str", "required": True},
-                "stanza": {"type": "str", "required": True},
-                "month": {"type": "str"},
-                "repos": {"type": "list", "elements": "int", "default": [1]},
-                "objectives": {"type": "dict", "default": {}},
-                "windows": {"type": "list", "elements": "dict"},
-                "directory": {"type": "path", "default": "reports"},
-                "records_directory": {"type": "path", "default": str(records.ROOT)},
-            }
-        )
+        _validation, given = self.validate_argument_spec(documented("backup_report"))
         now = time.time()
         try:
             period = periods.period_of(given["month"], now)

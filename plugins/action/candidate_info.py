@@ -14,6 +14,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.servin
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import candidate_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 
 
 class ActionModule(ActionBase):
@@ -24,23 +25,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> dict[str, t.Any]:
         super().run(tmp, task_vars or {})
-        _validation, given = self.validate_argument_spec(
-            {
-                "operation": {"type": "str", "required": True, "choices": ["switchover", "failover"]},
-                "cluster": {"type": "dict", "required": True},
-                "wanted": {"type": "str"},
-                "region": {"type": "str"},
-                "serving": {"type": "list", "elements": "dict", "default": []},
-                "held": {"type": "list", "elements": "dict", "default": []},
-                "accept_lacking": {"type": "str"},
-                "lost": {"type": "str"},
-                "rpo_seconds": {"type": "float"},
-                "accept_loss": {"type": "str"},
-                "lost_region": {"type": "str"},
-                "receiver_region": {"type": "str"},
-                "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
-            }
-        )
+        _validation, given = self.validate_argument_spec(documented("candidate_info"))
         try:
             return {"switchover": _switchover, "failover": _failover}[given["operation"]](given)
         except ResilienceError as error:

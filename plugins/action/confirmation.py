@@ -21,20 +21,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory impo
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.confirmation_rules import confirm
 from ansible_collections.fraiseql.resilience.plugins.module_utils.trust.approval_rules import ANSWERS
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, layout
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inventory import Inventory
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "state": {"type": "str", "default": "asked", "choices": ["asked", "given"]},
-    "cluster": {"type": "str"},
-    "confirmation": {"type": "str"},
-    "needed_functions": {
-        "type": "list",
-        "elements": "str",
-        "default": [],
-        "choices": ["repositories", "gateways", "applications"],
-    },
-}
+ARGUMENTS: t.Final = documented("confirmation")
 
 
 class ActionModule(ActionBase):

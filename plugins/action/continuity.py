@@ -18,22 +18,13 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.continuity.mod
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented, show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.continuity import facts, report, source
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import documents, trust
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[Result] = {
-    "state": {"type": "str", "default": "checked", "choices": ["read", "checked", "reviewed"]},
-    "file": {"type": "path"},
-    "cluster": {"type": "str"},
-    "evidence": {"type": "path", "default": "evidence"},
-    "timelines": {"type": "list", "elements": "dict", "default": []},
-    "backups": {"type": "list", "elements": "dict", "default": []},
-    "problems": {"type": "list", "elements": "str", "default": []},
-    "directory": {"type": "path", "default": "reports"},
-}
+ARGUMENTS: t.Final = documented("continuity")
 
 
 class ActionModule(ActionBase):

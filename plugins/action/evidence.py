@@ -38,30 +38,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.hash_
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe import objectives_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, spent
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, html, summary, trust
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "state": {"type": "str", "required": True, "choices": ["opened", "added", "sealed", "verified", "summarised"]},
-    "operation": {"type": "str"},
-    "scenario": {"type": "str"},
-    "cluster": {"type": "str"},
-    "directory": {"type": "path", "default": "evidence"},
-    "key": {"type": "path"},
-    "name": {"type": "str"},
-    "src": {"type": "path"},
-    "content": {"type": "raw"},
-    "remote_src": {"type": "bool", "default": False},
-    "judged": {"type": "dict", "default": {}},
-    "report": {"type": "dict", "default": {}},
-    "path": {"type": "path"},
-    "paths": {"type": "list", "elements": "path"},
-    "series": {"type": "str"},
-    "scenarios": {"type": "list", "elements": "str", "default": []},
-    "repeat": {"type": "int", "default": 1},
-    "allowed_signers": {"type": "path"},
-}
+ARGUMENTS: t.Final = documented("evidence", report={"options": None})
 REQUIRED_IF: t.Final = [
     ("state", "opened", ("operation", "cluster")),
     ("state", "added", ("name",)),

@@ -18,21 +18,14 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet import fleet_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.fleet.fleet_rules import Entry
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented, show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet import chosen, results, shown
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.handover import Outer
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Cluster, Steps
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[Result] = {
-    "state": {"type": "str", "required": True, "choices": ["chosen", "summarised", "verified"]},
-    "clusters": {"type": "list", "elements": "str", "default": []},
-    "fleet": {"type": "dict"},
-    "directory": {"type": "path", "default": "evidence"},
-    "parallel": {"type": "int", "default": 4},
-    "timeout": {"type": "int", "default": 86400},
-}
+ARGUMENTS: t.Final = documented("fleet")
 REQUIRED_IF: t.Final = [("state", "summarised", ("fleet",)), ("state", "verified", ("fleet",))]
 
 

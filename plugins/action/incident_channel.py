@@ -20,18 +20,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.recor
     incident_rules,
     journal_rules,
 )
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[Result] = {
-    "token": {"type": "str", "required": True, "no_log": True},
-    "url": {"type": "str", "default": chat.SLACK},
-    "team": {"type": "str", "default": ""},
-    "incident": {"type": "str", "required": True},
-    "journal": {"type": "str", "required": True},
-    "text": {"type": "str", "required": True},
-    "evidence": {"type": "path", "default": "evidence"},
-}
+ARGUMENTS: t.Final = documented("incident_channel", token={"no_log": True})
 
 
 class ActionModule(ActionBase):

@@ -18,20 +18,12 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import escrow, keys_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.variables import ClusterVariables
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "state": {"type": "str", "choices": ["fetched", "checked"], "default": "fetched"},
-    "key_ids": {"type": "list", "elements": "str", "default": []},
-    "backups": {"type": "list", "elements": "dict", "default": []},
-    "catalogue": {"type": "str"},
-    "present": {"type": "list", "elements": "str"},
-    "escrow": {"type": "raw"},
-    "cluster": {"type": "str"},
-    "timeout": {"type": "float", "default": 60.0},
-}
+ARGUMENTS: t.Final = documented("key_escrow_info")
 
 
 class ActionModule(ActionBase):

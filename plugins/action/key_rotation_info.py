@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import rotation_rules
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 
 
 class ActionModule(ActionBase):
@@ -22,15 +23,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> dict[str, t.Any]:
         super().run(tmp, task_vars or {})
-        _validation, given = self.validate_argument_spec(
-            {
-                "state": {"type": "str", "choices": ["rotated", "retirable"], "default": "rotated"},
-                "window": {"type": "dict", "required": True},
-                "earlier": {"type": "list", "elements": "int", "required": True},
-                "repos": {"type": "list", "elements": "int", "required": True},
-                "retention_days": {"type": "float", "default": 30.0},
-            }
-        )
+        _validation, given = self.validate_argument_spec(documented("key_rotation_info"))
         looked, earlier, repos = given["window"], given["earlier"], given["repos"]
         if given["state"] == "retirable":
             now = datetime.now(timezone.utc).timestamp()

@@ -13,7 +13,7 @@ from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.status import readiness_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented, show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed, trust
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.screen import screen, summary
 
@@ -26,23 +26,7 @@ class ActionModule(ActionBase):
 
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> dict[str, t.Any]:
         super().run(tmp, task_vars or {})
-        _validation, given = self.validate_argument_spec(
-            {
-                "name": {"type": "str", "required": True},
-                "cluster": {"type": "dict"},
-                "window": {"type": "dict"},
-                "objectives": {"type": "dict", "required": True},
-                "directory": {"type": "path", "default": "evidence"},
-                "proof_days": {"type": "float", "default": 30},
-                "forecast": {"type": "dict"},
-                "verification_days": {"type": "float", "default": readiness_rules.VERIFICATION_DAYS},
-                "writes": {"type": "dict"},
-                "protection": {"type": "str", "default": "sync", "choices": ["async", "sync", "sync_strict"]},
-                "serving": {"type": "list", "elements": "dict", "default": []},
-                "monitored": {"type": "bool"},
-                "show": {"type": "bool", "default": True},
-            }
-        )
+        _validation, given = self.validate_argument_spec(documented("readiness_info"))
         trusted = trust.trusted(task_vars or {}, given["name"], self._templar.template)
         evidence = sealed.reports(Path(given["directory"]).absolute(), given["name"], trusted, "drill")
         status = readiness_rules.judge(

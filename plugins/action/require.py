@@ -16,24 +16,11 @@ from ansible.plugins.loader import action_loader
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, piped, untrusted, waits
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of, documented
 
 NAMES: t.Final = ("fraiseql.resilience.require", "require")
 ASSERT: t.Final = "ansible.builtin.assert"
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "that": {"type": "raw", "required": True},
-    "message": {"type": "str", "required": True},
-    "kind": {"type": "str", "default": "state", "choices": ["state", "input"]},
-    "codes": {"type": "list", "elements": "str", "default": []},
-    "given": {"type": "raw"},
-    "possible": {"type": "raw"},
-    "next_step": {"type": "str"},
-    "next_playbook": {"type": "str"},
-    "next_variables": {"type": "dict"},
-    "next_shell": {"type": "str"},
-    "next_host": {"type": "str"},
-    "changed": {"type": "bool", "default": False},
-}
+ARGUMENTS: t.Final = documented("require")
 ERRORS: t.Final = {"state": RefusedError, "input": InputError}
 
 

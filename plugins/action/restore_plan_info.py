@@ -12,25 +12,12 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore_rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 
 NEWEST: t.Final = "default"
 #: The repository in the object store.
 STORE: t.Final = "2"
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "cluster": {"type": "dict", "required": True},
-    "earlier": {"type": "list", "elements": "dict", "default": []},
-    "member": {"type": "str", "default": ""},
-    "lost_region": {"type": "str", "default": ""},
-    "accept_loss": {"type": "str", "default": ""},
-    "type": {"type": "str", "default": NEWEST},
-    "target": {"type": "str", "default": ""},
-    "exclusive": {"type": "bool", "default": False},
-    "timeline": {"type": "int"},
-    "repo": {"type": "str", "default": ""},
-    "set": {"type": "str", "default": ""},
-    "keep": {"type": "bool", "default": True},
-    "reuse": {"type": "bool", "default": True},
-}
+ARGUMENTS: t.Final = documented("restore_plan_info")
 #: Options that are returned as they were given.
 REQUEST: t.Final = ("type", "target", "exclusive", "timeline", "set", "keep", "reuse")
 

@@ -13,19 +13,9 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import restore_promise_rules as rules
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "cluster": {"type": "dict", "required": True},
-    "restore": {"type": "dict", "required": True},
-    "window": {"type": "dict", "default": {}},
-    "received": {"type": "dict", "default": {}},
-    "held": {"type": "list", "elements": "dict", "default": []},
-    "serving": {"type": "dict", "default": {}},
-    "repository_host": {"type": "str", "default": rules.READY, "choices": [rules.READY, rules.NEW, rules.SILENT]},
-    "accept_loss": {"type": "str", "default": ""},
-    "recovery": {"type": "dict"},
-    "restored": {"type": "dict", "default": {}},
-}
+ARGUMENTS: t.Final = documented("restore_promise_info")
 
 
 class ActionModule(ActionBase):

@@ -20,25 +20,13 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.hash_chain import Event
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.timeline import CONTROL
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
 Result = dict[str, t.Any]
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "mark": {"type": "str"},
-    "detail": {"type": "str"},
-    "at": {
-        "type": "dict",
-        "options": {
-            "clock": {"type": "str", "required": True},
-            "monotonic_ns": {"type": "int", "required": True},
-            "error_ns": {"type": "int", "default": 0},
-        },
-    },
-    "sync_with": {"type": "str"},
-    "samples": {"type": "int", "default": 5},
-}
+ARGUMENTS: t.Final = documented("rto_timer")
 #: Prints the host's monotonic clock in nanoseconds.
 ASK = "import time; print(time.clock_gettime_ns(time.CLOCK_MONOTONIC))"
 

@@ -21,7 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundl
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import filling, walk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.walk import Standing
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, severities
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of, show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import answer_of, documented, show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import (
     catalogue,
@@ -45,19 +45,7 @@ ANSWERS = "resilience_runbook_answers"
 DRILL = walk.Person("drill", drill=True)
 #: Variables with the AWX user who started the job.
 AWX_USERS = ("awx_user_name", "tower_user_name")
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "state": {"type": "str", "required": True, "choices": ["listed", "shown", "checked", "run"]},
-    "runbook": {"type": "str"},
-    "directory": {"type": "path", "default": str(catalogue.RUNBOOKS)},
-    "cluster": {"type": "str"},
-    "parameters": {"type": "dict", "default": {}},
-    "answers": {"type": "dict", "default": {}},
-    "way": {"type": "str", "default": "ansible", "choices": ["ansible", "hand"]},
-    "overdue": {"type": "str", "default": "warn", "choices": ["warn", "refuse"]},
-    "anew": {"type": "bool", "default": False},
-    "drill": {"type": "bool", "default": False},
-    "evidence_directory": {"type": "path", "default": "evidence"},
-}
+ARGUMENTS: t.Final = documented("runbook", directory={"default": str(catalogue.RUNBOOKS)})
 
 
 class ActionModule(ActionBase):

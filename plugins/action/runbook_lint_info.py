@@ -14,6 +14,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.lint import lint
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 
 Result = dict[str, t.Any]
@@ -28,10 +29,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> Result:
         super().run(tmp, task_vars or {})
         _validation, given = self.validate_argument_spec(
-            {
-                "directory": {"type": "path", "default": str(catalogue.RUNBOOKS)},
-                "today": {"type": "str"},
-            }
+            documented("runbook_lint_info", directory={"default": str(catalogue.RUNBOOKS)})
         )
         try:
             return _judged(Path(given["directory"]).absolute(), _day(given["today"]))

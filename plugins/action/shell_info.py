@@ -11,9 +11,10 @@ import typing as t
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {"cmd": {"type": "str"}, "argv": {"type": "list", "elements": "str"}}
+ARGUMENTS: t.Final = documented("shell_info")
 
 
 class ActionModule(ActionBase):

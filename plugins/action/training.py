@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.training import training_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.module_utils.training.training_rules import Training
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, scenarios, training
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import show
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented, show
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, trust
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue, library
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.handover import Outer
@@ -28,19 +28,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.variables impo
 
 Answer = dict[str, t.Any]
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "state": {"type": "str", "default": "started", "choices": ["started", "ended", "given_up", "judged", "recorded"]},
-    "cluster": {"type": "str", "required": True},
-    "trainee": {"type": "str"},
-    "scenario": {"type": "str"},
-    "seed": {"type": "str"},
-    "seconds": {"type": "int", "default": 3600},
-    "left": {"type": "dict", "default": {}},
-    "evidence": {"type": "path", "default": "evidence"},
-    "line": {"type": "dict"},
-    "record": {"type": "path"},
-    "directory": {"type": "path", "default": str(catalogue.RUNBOOKS)},
-}
+ARGUMENTS: t.Final = documented("training", directory={"default": str(catalogue.RUNBOOKS)})
 #: Shortest duration of a fault, in seconds.
 SHORTEST = 60
 

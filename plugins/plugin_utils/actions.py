@@ -5,11 +5,30 @@
 
 from __future__ import annotations
 
+import importlib
 import typing as t
 from collections.abc import Mapping, Sequence
 
+from ansible.module_utils.common.yaml import yaml_load
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
+
+
+def documented(module: str, **more: Mapping[str, t.Any]) -> dict[str, t.Any]:
+    """The argument spec of an action, from the documentation of its module.
+
+    :param more: by option, what documentation cannot say, such as ``no_log``.
+    """
+    text = importlib.import_module(f"ansible_collections.fraiseql.resilience.plugins.modules.{module}").DOCUMENTATION
+    spec = _spec(yaml_load(text)["options"])
+    return spec | {name: {**spec[name], **keys} for name, keys in more.items()}
+
+
+def _spec(options: Mapping[str, dict[str, t.Any]]) -> dict[str, t.Any]:
+    return {
+        name: {**option, "options": _spec(option["suboptions"])} if "suboptions" in option else option
+        for name, option in options.items()
+    }
 
 
 def show(lines: Sequence[str]) -> None:

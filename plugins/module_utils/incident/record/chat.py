@@ -21,7 +21,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     UnknownError,
 )
 
-SLACK = "https://slack.com"
 #: Seconds that the server may take for each answer.
 TIMEOUT = 10
 #: Mattermost's limit. Slack allows 80 characters.
