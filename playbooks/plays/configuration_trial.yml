@@ -83,6 +83,8 @@
           {{ ansible_play_hosts | map('extract', hostvars) | selectattr('ansible_facts.resilience_differs') | map(attribute='inventory_hostname') }}
       register: result_lines
       run_once: true
+      # A host whose plan was refused has not compared all its files.
+      when: ansible_play_hosts_all | map('extract', hostvars) | selectattr('configure_refused', 'defined') | length == 0
 
 # Members that must restart first are in the first group.
 - name: Change the configuration of one host after the other

@@ -157,12 +157,12 @@ class ActionModule(ActionBase):
         except AnsibleError as error:
             return {"failed": True, **InputError(str(error)).as_result()}
         # Only a task that notifies or registers can cause a restart.
-        kept = unapplied.list_of(task_vars or {}) if self._task.notify or self._task.register else None
+        kept = unapplied.lists_of(task_vars or {}) if self._task.notify or self._task.register else None
         try:
-            told = ask(self, look(wanted) + (f"; echo; cat {kept}" if kept else "")).stdout
+            told = ask(self, look(wanted) + (f"; echo; cat {kept.applied}" if kept else "")).stdout
             differ = differing(wanted, told)
             if kept and differ and not self._task.check_mode:
-                ask(self, unapplied.adding(kept, (one.dest for one in differ)))
+                unapplied.add(self, kept, (one.dest for one in differ))
         except ResilienceError as error:
             return {"failed": True, **error.as_result()}
         new = [one for one in differ if self._task.check_mode and not exists(one, told)]

@@ -13,13 +13,10 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import units_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, unapplied
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.shell import ask
 
-ARGUMENTS: t.Final[dict[str, t.Any]] = {
-    "names": {"type": "list", "elements": "str", "required": True},
-    "state": {"type": "str", "default": "started", "choices": list(units_rules.VERBS)},
-    "replaces": {"type": "str", "default": ""},
-}
+ARGUMENTS: t.Final = documented("units")
 
 
 class ActionModule(ActionBase):
@@ -40,8 +37,8 @@ class ActionModule(ActionBase):
                     return advice.completed(removed, variables)
                 self._run(plan.commands(), list(plan.due))
                 # A role starts its units after its handlers.
-                if given["state"] == "started" and (kept := unapplied.list_of(variables)):
-                    ask(self, f"rm -f {kept}")
+                if given["state"] == "started" and (kept := unapplied.lists_of(variables)):
+                    ask(self, f"rm -f {kept.applied}")
         except ResilienceError as error:
             return advice.failure(error, variables)
         return {"changed": bool(plan.due or plan.old), "units": list(plan.due), "removed": plan.old}

@@ -1,6 +1,6 @@
 ---
-# Imported on all hosts before the first change. Sets: site_roles, the roles that run on this host. Sets on localhost: site_plan, the hosts
-# of each role; site_members.
+# Imported on all hosts before the first change. Sets: site_roles, the roles that run on this host; site_untagged. Sets on localhost:
+# site_plan, the hosts of each role; site_members.
 - name: site | find_roles | Compute what each role reads and sets up
   ansible.builtin.set_fact:
     site_setup:
@@ -34,10 +34,12 @@
 - name: site | find_roles | Store in a variable which roles run on the host
   ansible.builtin.set_fact:
     site_roles: "{{ running }}"
-    __resilience_unapplied: /run/resilience-unapplied
+    site_untagged: "{{ untagged }}"
+    __resilience_unapplied: /run/resilience-unapplied{{ '' if untagged else '-' ~ [ansible_run_tags | sort, ansible_skip_tags | sort] | to_json | checksum }}
     # Later tasks of the roles need no survey of a host that is as it was set up.
     __resilience_surveyed: "{{ [] if running else __resilience_parts }}"
   vars:
+    untagged: "{{ 'all' in ansible_run_tags and ansible_skip_tags | length == 0 }}"
     running: >-
       {{ resilience_host.roles | select('in', hostvars.localhost.site_plan | dict2items | selectattr('value', 'contains', inventory_hostname)
          | map(attribute='key')) }}

@@ -1,10 +1,11 @@
 ---
-# Imported on all hosts once their roles have run. Needs: site_roles, site_setup.
+# Imported on all hosts once their roles have run. Needs: site_roles, site_setup, site_untagged.
 - name: site | record_setup | Mark the host's setup as complete, and all handlers as done
-  fraiseql.resilience.owned_files:
-    files: "{{ dict(marks | product(['absent'])) | dict2items(key_name='dest', value_name='state') }}"
-  vars:
-    marks: "{{ ['/var/lib/fraiseql-resilience/incomplete'] + [__resilience_unapplied] | product(site_roles + ['tls']) | map('join', '.') }}"
+  ansible.builtin.shell:
+    cmd: set -euo pipefail; rm -fv /var/lib/fraiseql-resilience/incomplete {{ __resilience_unapplied }}*
+    executable: /bin/bash
+  register: site_removed
+  changed_when: site_removed.stdout | length > 0
   when: site_roles | length > 0
 
 - name: site | record_setup | Record the shape of the cluster on the observers
@@ -29,7 +30,7 @@
   register: site_kept
   when:
     - site_roles | length > 0 and not ansible_check_mode and not __resilience_adopting
-    - "'all' in ansible_run_tags and ansible_skip_tags | length == 0"
+    - site_untagged
     - resilience_layout.hosts | difference(ansible_play_hosts) | length == 0
 
 - name: site | record_setup | Warn about problems that no role repairs
@@ -53,10 +54,9 @@
     msg: >-
       {{ resilience_cluster }}: {{ 'no role had work. The playbook status checks that the cluster works' if not due
          else (('these roles would run: ' if ansible_check_mode else 'these roles had work: ') ~ due | join(', ')
-         ~ ('' if whole else '. The tags of this run may have left a part of it out')) }}
+         ~ ('' if site_untagged else '. The tags of this run may have left a part of it out')) }}
   vars:
     due: "{{ resilience_layout.hosts | select('in', ansible_play_hosts) | map('extract', hostvars, 'site_roles') | flatten | unique }}"
-    whole: "{{ 'all' in ansible_run_tags and ansible_skip_tags | length == 0 }}"
   register: result_lines
   when: inventory_hostname == __resilience_speaker
 

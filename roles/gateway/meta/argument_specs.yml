@@ -31,6 +31,7 @@ argument_specs:
         description:
           - Roles that may log in through the gateway. C(site) grants them C(resilience_clients). The probe's role is always admitted.
           - An application role needs no entry here if it already is a member of C(resilience_clients).
+          - So a role keeps its access if you remove its entry. To end the access, revoke C(resilience_clients) from it.
         type: list
         elements: dict
         default: []

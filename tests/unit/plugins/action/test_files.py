@@ -183,7 +183,9 @@ def test_files_count_as_changed_if_the_answer_is_lost_after_they_were_written(pl
     assert "files there made same say text end" in play(python=str(chatty))
 
 
-def test_a_handler_that_a_failed_site_has_lost_runs_in_the_next_one(tmp_path: Path) -> None:
+@pytest.fixture
+def restarts(tmp_path: Path) -> t.Callable[..., bool]:
+    """Runs a role with one file, as site does, and tells whether its handler ran."""
     file = {"dest": f"{tmp_path}/file", "content": "new", "owner": OWNER, "group": GROUP}
     role = {
         "tasks": [{"fraiseql.resilience.files": {"files": [file]}, "notify": "Restart"}, {"fail": {}, "when": "fails"}],
@@ -194,15 +196,27 @@ def test_a_handler_that_a_failed_site_has_lost_runs_in_the_next_one(tmp_path: Pa
         (tmp_path / "roles/own" / part / "main.yml").write_text(yaml.safe_dump(tasks))
     (tmp_path / "play.yml").write_text(yaml.safe_dump([{"hosts": "all", "gather_facts": False, "roles": ["own"]}]))
 
-    def restarts(**given: t.Any) -> bool:
-        given |= {"ansible_python_interpreter": sys.executable, "__resilience_unapplied": f"{tmp_path}/unapplied"}
+    def run(lists: str = "unapplied", **given: t.Any) -> bool:
+        given |= {"ansible_python_interpreter": sys.executable, "__resilience_unapplied": f"{tmp_path}/{lists}"}
         options = ("-i", "localhost,", "-c", "local", "-e", json.dumps(given), "play.yml")
         return "RUNNING HANDLER" in ansible_playbook(tmp_path, *options, environment=dict(os.environ)).stdout
 
-    assert not restarts(fails=True)
+    return run
+
+
+@pytest.mark.parametrize("lists", ["unapplied", "unapplied-tags"])
+def test_a_handler_that_a_failed_site_has_lost_runs_in_the_next_one(
+    restarts: t.Callable[..., bool], tmp_path: Path, lists: str
+) -> None:
+    assert not restarts(lists, fails=True)
     assert restarts(fails=False)
-    (tmp_path / "unapplied.own").unlink()
+    (tmp_path / f"{lists}.own").unlink()
     assert not restarts(fails=False)
+
+
+def test_no_file_is_written_if_its_restart_could_be_lost(restarts: t.Callable[..., bool], tmp_path: Path) -> None:
+    assert not restarts("missing/unapplied", fails=False)
+    assert not (tmp_path / "file").exists()
 
 
 def test_the_diff_shows_configuration_but_only_names_a_bundled_program(play: Play) -> None:
