@@ -38,6 +38,8 @@ def announced(plan: str) -> dict[tuple[str, str], list[str]]:
     for line in plan.splitlines():
         if line.startswith("+++ after: "):
             lines = diffs.setdefault(line.removeprefix("+++ after: ").replace("//", "/"), [])
+        elif bundled := re.fullmatch(r"(/\S+): as in the collection", line):
+            diffs[bundled[1]] = []
         elif line.startswith("+"):
             lines.append(line[1:])
         elif host := re.match(r"changed: \[([^] ]+)", line):

@@ -2,7 +2,11 @@
 # Imported on all hosts once their roles have run. Needs: site_roles, site_setup, site_untagged.
 - name: site | record_setup | Mark the host's setup as complete, and all handlers as done
   ansible.builtin.shell:
-    cmd: set -euo pipefail; rm -fv /var/lib/fraiseql-resilience/incomplete {{ __resilience_unapplied }}*
+    # Two roles remove their lists themselves: application runs later, and tags can skip the restart of monitoring.
+    cmd: |
+      set -euo pipefail
+      rm -fv /var/lib/fraiseql-resilience/incomplete
+      find /run -maxdepth 1 -path '{{ __resilience_unapplied }}*' ! -name '*.application' ! -name '*.monitoring' -print -delete
     executable: /bin/bash
   register: site_removed
   changed_when: site_removed.stdout | length > 0
