@@ -69,11 +69,10 @@ def distinct(tasks: t.Sequence[Task]) -> list[int]:
 
 
 def spread(numbers: t.Sequence[int], wanted: int) -> list[int]:
-    """Return all numbers, or ``wanted`` of them in equal steps, including the first and the last."""
+    """Return all numbers, or ``wanted`` of them from the middles of equal parts. The ends test little."""
     if not 0 < wanted < len(numbers):
         return list(numbers)
-    steps = max(1, wanted - 1)
-    return sorted({numbers[round(step * (len(numbers) - 1) / steps)] for step in range(wanted)})
+    return [numbers[int((part + 0.5) * len(numbers) / wanted)] for part in range(wanted)]
 
 
 def known() -> dict[str, t.Any]:

@@ -18,7 +18,8 @@ def test_a_task_without_changes_is_no_point() -> None:
     assert points.distinct([LOOKED, LOOKED, CHANGED, LOOKED, WAITED, LOOKED]) == [1, 3, 5, 6]
 
 
-def test_chosen_points_are_spread_evenly_and_include_both_ends() -> None:
+def test_chosen_points_are_spread_evenly() -> None:
+    assert points.spread([1, 3, 5, 8, 9], 1) == [5]
     assert points.spread([1, 3, 5, 8, 9], 3) == [1, 5, 9]
     assert points.spread([1, 3, 5], 0) == [1, 3, 5]
     assert points.spread([1, 3], 9) == [1, 3]
