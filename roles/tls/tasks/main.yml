@@ -38,6 +38,8 @@
         mode: "0640"
   notify: "{{ tls_notify }}"
   no_log: "{{ resilience_secure_logging | bool }}"
+  # A configuration change would neither undo these files, nor reload all services that read them.
+  when: __resilience_restarts_here | default(true)
 
 - name: Allow the services' users to read the host's TLS key
   ansible.builtin.user:
