@@ -77,7 +77,7 @@
 
     - name: Show which hosts get new files
       ansible.builtin.debug:
-        msg: "{{ 'New configuration files for ' ~ differing | join(', ') if differing else 'No configuration file differs from the inventory' }}"
+        msg: "{{ 'New configuration files for ' ~ differing | join(', ') if differing else 'No file that configure writes differs from the inventory' }}"
       vars:
         differing: >-
           {{ ansible_play_hosts | map('extract', hostvars) | selectattr('ansible_facts.resilience_differs') | map(attribute='inventory_hostname') }}

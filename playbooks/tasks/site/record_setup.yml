@@ -57,7 +57,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ resilience_cluster }}: {{ 'no role had work. The playbook status checks that the cluster works' if not due
-         else (('these roles would run: ' if ansible_check_mode else 'these roles had work: ') ~ due | join(', ')
+         else (('these roles would run: ' if ansible_check_mode else 'these roles ran: ') ~ due | join(', ')
          ~ ('' if site_untagged else '. The tags of this run may have left a part of it out')) }}
   vars:
     due: "{{ resilience_layout.hosts | select('in', ansible_play_hosts) | map('extract', hostvars, 'site_roles') | flatten | unique }}"
