@@ -96,7 +96,8 @@ __monitoring_files_of_observers:
   - dest: /etc/prometheus/prometheus.yml
     validate: /usr/bin/promtool check config --syntax-only %s
     unit: prometheus
-    text: "{{ __monitoring_prometheus.config | to_nice_yaml(sort_keys=false) }}"
+    # to_nice_yaml alone would write a value with the tag !vault in its encrypted form.
+    text: "{{ __monitoring_prometheus.config | to_json | from_json | to_nice_yaml(sort_keys=false) }}"
   - dest: /etc/prometheus/resilience-consoles/dashboard.html
     unit: prometheus
     text: "{{ lookup('ansible.builtin.file', 'dashboard.html') }}\n"
@@ -109,7 +110,7 @@ __monitoring_files_of_observers:
     validate: /usr/bin/amtool check-config %s
     unit: prometheus-alertmanager
     mode: "0640"
-    text: "{{ __monitoring_alertmanager.config | combine({'inhibit_rules': __monitoring_inhibitions}) | to_nice_yaml(sort_keys=false) }}"
+    text: "{{ __monitoring_alertmanager.config | combine({'inhibit_rules': __monitoring_inhibitions}) | to_json | from_json | to_nice_yaml(sort_keys=false) }}"
   - dest: /etc/default/prometheus-alertmanager
     unit: prometheus-alertmanager
     text: |

@@ -31,7 +31,8 @@
   fraiseql.resilience.files:
     files:
       - dest: /etc/patroni/config.yml
-        content: "{{ __patroni_own | to_nice_yaml(indent=2, sort_keys=false) }}"
+        # to_nice_yaml alone would write a value with the tag !vault in its encrypted form.
+        content: "{{ __patroni_own | to_json | from_json | to_nice_yaml(indent=2, sort_keys=false) }}"
         group: postgres
         mode: "0640"
   notify: Reload Patroni
