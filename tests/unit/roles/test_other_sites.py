@@ -12,6 +12,7 @@ import typing as t
 import yaml
 
 from ansible_collections.fraiseql.resilience.plugins.filter.health_problem import health_problem
+from tests.unit import vaulted
 
 REPO, GATE, A, B = "Repo-A.x", "0gate", "9-Pg.A1", "pg_B.x"
 DATA = "/var/lib/postgresql/17"
@@ -218,3 +219,10 @@ def test_a_list_in_the_settings_is_joined_with_commas(site: t.Any) -> None:
         "jit = 'false'", "shared_preload_libraries = 'pg_stat_statements, auto_explain'", "timezone = 'UTC'",
         "work_mem = '5000'",
     ]  # fmt: skip
+
+
+def test_secrets_with_the_tag_vault_give_the_same_files_as_plain_ones(site: t.Any) -> None:
+    roles = ["postgresql", "pgbackrest", "replication", "patroni", "gateway", "observer", "health"]
+    plain = site.rendered_by(roles)
+    site.everywhere |= {name: vaulted.Vaulted(value) for name, value in site.everywhere.items() if "_pass" in name}
+    assert site.rendered_by(roles, vaulted.option(site.folder)) == plain

@@ -210,7 +210,8 @@ def test_a_handler_that_a_failed_site_has_lost_runs_in_the_next_one(
 ) -> None:
     assert not restarts(lists, fails=True)
     assert restarts(fails=False)
-    (tmp_path / f"{lists}.own").unlink()
+    for path in tmp_path.glob("unapplied*"):
+        path.unlink()
     assert not restarts(fails=False)
 
 

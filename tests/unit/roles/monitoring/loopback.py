@@ -18,6 +18,8 @@ from pathlib import Path
 import yaml
 from alert_cases import TOP
 
+from tests.unit import vaulted
+
 ROLE = "fraiseql.resilience.monitoring"
 CLUSTER = "9orders-EU.prod"
 MEMBER, STANDBY, REPOSITORY, OBSERVER = "9-Pg.A1", "pg_B.x", "Repo-A.x", "0gate"
@@ -101,6 +103,7 @@ def rendered(
             "--limit",
             limit,
             *root,
+            vaulted.option(folder),
             "play.yml",
         ],
         cwd=folder,

@@ -17,6 +17,8 @@ import pytest
 import yaml
 from alert_cases import ALERTS, ALWAYS, CASES, RULES
 
+from tests.unit.vaulted import Vaulted
+
 WEBHOOK = {"kind": "webhook", "severities": ["sev1", "sev2"], "url": "http://127.0.0.1:1/"}
 MAIL = {
     "kind": "mail",
@@ -29,7 +31,7 @@ MAIL = {
 RECEIVERS = [
     {**WEBHOOK, "secret": "a token"},
     {**MAIL, "user": "alerts", "secret": "a password"},
-    {"kind": "pagerduty", "severities": ["sev1"], "secret": "a routing key"},
+    {"kind": "pagerduty", "severities": ["sev1"], "secret": Vaulted("a routing key")},
     {"kind": "opsgenie", "severities": ["sev1"], "secret": "an API key"},
     {"kind": "slack", "severities": ["sev1", "sev2"], "secret": "https://hooks.example.org/x", "channel": "#database"},
 ]
@@ -38,7 +40,7 @@ NTFY = {"kind": "ntfy", "severities": ["sev1"], "url": "https://ntfy.example.org
 ROUTE = ("amtool", "config", "routes", "test", "--config.file=alertmanager.yml")
 SITE = {
     "resilience_monitoring": True,
-    "monitoring_watchdog_url": "http://127.0.0.1:1/watchdog",
+    "monitoring_watchdog_url": Vaulted("http://127.0.0.1:1/watchdog"),
     "monitoring_runbooks": "https://git.example.org/site",
     "monitoring_receivers": RECEIVERS,
 }
@@ -323,3 +325,8 @@ def test_each_repository_needs_a_limit_for_the_age_of_its_backups(tmp_path: Path
     with pytest.raises(loopback.Refused) as refused:
         loopback.rendered(tmp_path, {**SITE, **given}, limit=loopback.OBSERVER)
     assert "monitoring_verification_age_seconds lacks repository 2" in " ".join(str(refused.value).split())
+
+
+def test_secrets_with_the_tag_vault_are_decrypted(files: loopback.Files) -> None:
+    assert "routing_key: a routing key" in files[loopback.OBSERVER]["/etc/prometheus/alertmanager.yml"]
+    assert "ANSIBLE_VAULT" not in json.dumps(files)
