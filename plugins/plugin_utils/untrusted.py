@@ -71,7 +71,7 @@ def demand_own_cluster(answer: Mapping[str, t.Any], variables: Mapping[str, t.An
     everyone = groups.get("all", ())
     own = groups.get(variables.get("resilience_cluster"), everyone)
     foreign = {*everyone, *constants.LOCALHOST} - set(own)
-    names = [member["name"] for member in answer.get("members", ())] + [answer["primary"]] * bool(answer.get("primary"))
+    names = [*(member["name"] for member in answer.get("members", ())), *filter(None, [answer.get("primary")])]
     wrong = {repr(name) for name in names if not (isinstance(name, str) and HOST.fullmatch(name)) or name in foreign}
     if answer.get("engine", ENGINES[0]) not in ENGINES:
         wrong.add(repr(answer["engine"]))

@@ -13,6 +13,7 @@ import sys
 import typing as t
 from pathlib import Path
 
+import pytest
 import yaml
 from local_play import played
 
@@ -68,8 +69,10 @@ def test_wrong_input_is_an_input_error(tmp_path: Path) -> None:
     assert "next_command" not in said
 
 
-def test_the_advice_of_a_module_on_a_host_becomes_a_command(tmp_path: Path) -> None:
-    said = run(tmp_path, MODULE, options=["-e", "resilience_cluster=lab"])
+@pytest.mark.parametrize("module", ["member_info", "cluster_info"])
+def test_the_advice_of_a_module_on_a_host_becomes_a_command(tmp_path: Path, module: str) -> None:
+    task = {f"fraiseql.resilience.{module}": {"descriptor": "{{ playbook_dir }}/missing.json"}}
+    said = run(tmp_path, task, options=["-e", "resilience_cluster=lab"])
     assert said["next_playbook"] == "site"
     assert said["next_command"].endswith(" -i inventory.yml fraiseql.resilience.site -e resilience_cluster=lab")
 
