@@ -44,6 +44,18 @@ def of_role(role: str, change: str, look: str) -> Change:
 
 
 CHANGES = {
+    "the observer's description is damaged": of_file("observer", f"{OWN}/observer.json", "echo , >>"),
+    "a service is stopped": of_unit("observer", "pgbouncer.service", "stop"),
+    "a service is disabled": of_unit("standby", "pgbackrest.service", "disable"),
+    "a timer is stopped": of_unit("repo-a", "resilience-backup-metrics.timer", "stop"),
+    "a socket is disabled": of_unit("standby", "resilience-health.socket", "disable"),
+    "a package is removed": Change("observer", "dpkg --remove pgbouncer", "dpkg-query -Wf '${Status}' pgbouncer"),
+    "a role cannot log in": of_role("resilience_monitor", "NOLOGIN", "rolcanlogin"),
+    "a role has no password": of_role("resilience_monitor", "PASSWORD NULL", "rolpassword IS NULL"),
+    "a role may replicate": of_role("resilience_probe", "REPLICATION", "rolreplication"),
+    "a right is revoked": of_database(
+        "REVOKE pg_monitor FROM resilience_monitor", "SELECT pg_has_role('resilience_monitor', 'pg_monitor', 'member')"
+    ),
     "a setting is edited": of_file("standby", f"{CONFIG}/conf.d/resilience.conf", "echo 'work_mem = 5MB' >>"),
     "pg_hba.conf has one more line": of_file("primary", f"{CONFIG}/pg_hba.conf", "echo 'local all x trust' >>"),
     "a configuration is deleted": of_file("repo-a", "/etc/pgbackrest.conf", "rm"),
@@ -57,18 +69,6 @@ CHANGES = {
     "a unit is edited": of_file("repo-a", f"{UNITS}/pgbackrest.service", "echo Nice=5 >>"),
     "a drop-in is deleted": of_file("standby", f"$(echo {UNITS}/postgresql@*.d)/resilience.conf", "rm"),
     "HAProxy's file is edited": of_file("observer", "/etc/haproxy/haproxy.cfg", "echo '# edited' >>"),
-    "the observer's description is damaged": of_file("observer", f"{OWN}/observer.json", "echo , >>"),
-    "a service is stopped": of_unit("observer", "pgbouncer.service", "stop"),
-    "a service is disabled": of_unit("standby", "pgbackrest.service", "disable"),
-    "a timer is stopped": of_unit("repo-a", "resilience-backup-metrics.timer", "stop"),
-    "a socket is disabled": of_unit("standby", "resilience-health.socket", "disable"),
-    "a package is removed": Change("observer", "dpkg --remove pgbouncer", "dpkg-query -Wf '${Status}' pgbouncer"),
-    "a role cannot log in": of_role("resilience_monitor", "NOLOGIN", "rolcanlogin"),
-    "a role has no password": of_role("resilience_monitor", "PASSWORD NULL", "rolpassword IS NULL"),
-    "a role may replicate": of_role("resilience_probe", "REPLICATION", "rolreplication"),
-    "a right is revoked": of_database(
-        "REVOKE pg_monitor FROM resilience_monitor", "SELECT pg_has_role('resilience_monitor', 'pg_monitor', 'member')"
-    ),
 }
 
 

@@ -294,6 +294,48 @@ def test_task_files_include_no_file_whose_name_a_playbook_has() -> None:
     assert not included & playbooks
 
 
+def reached(items: t.Any, *way: Path, fatal: bool) -> t.Iterator[tuple[dict[str, t.Any], bool]]:
+    """Return the tasks of plays, also those of included files and roles, each with its any_errors_fatal.
+
+    :param way: the file of these items, and the files that lead to it. A file may include itself.
+    """
+    for item in items or []:
+        include = item.get("ansible.builtin.include_tasks") or item.get("ansible.builtin.import_tasks") or {}
+        include = {"file": include} if isinstance(include, str) else include
+        role = item.get("ansible.builtin.include_role") or item.get("ansible.builtin.import_role") or {}
+        own = {**item, **include.get("apply", {}), **role.get("apply", {})}.get("any_errors_fatal", fatal)
+        yield item, own
+        roles = [{"name": one["role"] if isinstance(one, dict) else one} for one in item.get("roles", [])]
+        files = [way[0].parent / include.get("file", "")] + [
+            TOP / "roles" / one["name"].split(".")[-1] / "tasks" / one.get("tasks_from", "main.yml")
+            for one in [*roles, *filter(None, [role])]
+        ]
+        for path in filter(Path.is_file, {path.resolve() for path in files} - set(way)):
+            yield from reached(load(path), path, *way, fatal=own)
+        for key in TASK_LISTS:
+            yield from reached(item.get(key), *way, fatal=own)
+
+
+def test_a_tolerated_error_of_one_host_ends_no_other_host() -> None:
+    """With any_errors_fatal, Ansible drops the other hosts without a word, and the run goes on without them."""
+
+    def tolerates(task: dict[str, t.Any]) -> bool:
+        last = task.get("rescue", [{}])[-1]
+        fails = "ansible.builtin.fail" in last or last.get(f"{COLLECTION}.require", {}).get("that") is False
+        return task.get("ignore_unreachable") is True or ("rescue" in task and not fails)
+
+    found = [
+        f"{play['name']}: {task['name']}"
+        for path in task_files()
+        if "tasks" not in path.parts and isinstance(plays := load(path), list)
+        for play in plays
+        if play.get("any_errors_fatal") and play.get("serial") != 1
+        for task, fatal in reached([play], path, fatal=False)
+        if fatal and tolerates(task)
+    ]
+    assert not found, "\n".join(found)
+
+
 def test_each_included_file_exists() -> None:
     """Ansible looks for the file of include_tasks only when it runs that task, which may be in a disaster."""
     missing = []

@@ -2,6 +2,8 @@
 # Included on one host of each cluster, for its observer. Needs: observer. Sets: site_obstacle, if the cluster was set up before. It says why
 # clients cannot test a new configuration, and is empty if they can.
 - name: site | check_running | Check whether clients can test a new configuration
+  # Otherwise, Ansible drops all other hosts from the run, although the error is rescued.
+  any_errors_fatal: false
   block:
     - name: site | check_running | Read how the cluster was set up
       fraiseql.resilience.shell_info:

@@ -10,6 +10,8 @@
   loop_control:
     extended: true
   ignore_unreachable: true
+  # Otherwise, a host that does not answer ends the play in spite of ignore_unreachable.
+  any_errors_fatal: false
   register: __postgresql_inherited
   no_log: "{{ resilience_secure_logging | bool }}"
   when:
