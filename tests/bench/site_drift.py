@@ -9,6 +9,7 @@ Each change has its own run. Otherwise one change that is found would start the 
 from __future__ import annotations
 
 import shlex
+import subprocess
 import time
 import typing as t
 
@@ -24,6 +25,8 @@ class Change(t.NamedTuple):
     made: str
     #: Its output shows the change.
     look: str
+    #: The package that the repair installs.
+    package: str = ""
 
 
 def of_file(host: str, path: str, command: str) -> Change:
@@ -32,6 +35,10 @@ def of_file(host: str, path: str, command: str) -> Change:
 
 def of_unit(host: str, unit: str, verb: str) -> Change:
     return Change(host, f"systemctl {verb} {unit}", f"systemctl show -p ActiveState,UnitFileState {unit}")
+
+
+def of_package(host: str, name: str) -> Change:
+    return Change(host, f"dpkg --remove {name}", f"dpkg-query -Wf '${{Status}}' {name}", name)
 
 
 def of_database(made: str, look: str, database: str = "postgres") -> Change:
@@ -44,18 +51,18 @@ def of_role(role: str, change: str, look: str) -> Change:
 
 
 CHANGES = {
-    "the observer's description is damaged": of_file("observer", f"{OWN}/observer.json", "echo , >>"),
-    "a service is stopped": of_unit("observer", "pgbouncer.service", "stop"),
-    "a service is disabled": of_unit("standby", "pgbackrest.service", "disable"),
-    "a timer is stopped": of_unit("repo-a", "resilience-backup-metrics.timer", "stop"),
-    "a socket is disabled": of_unit("standby", "resilience-health.socket", "disable"),
-    "a package is removed": Change("observer", "dpkg --remove pgbouncer", "dpkg-query -Wf '${Status}' pgbouncer"),
+    "a package is removed": of_package("observer", "pgbouncer"),
     "a role cannot log in": of_role("resilience_monitor", "NOLOGIN", "rolcanlogin"),
     "a role has no password": of_role("resilience_monitor", "PASSWORD NULL", "rolpassword IS NULL"),
     "a role may replicate": of_role("resilience_probe", "REPLICATION", "rolreplication"),
     "a right is revoked": of_database(
         "REVOKE pg_monitor FROM resilience_monitor", "SELECT pg_has_role('resilience_monitor', 'pg_monitor', 'member')"
     ),
+    "the observer's description is damaged": of_file("observer", f"{OWN}/observer.json", "echo , >>"),
+    "a service is stopped": of_unit("observer", "pgbouncer.service", "stop"),
+    "a service is disabled": of_unit("standby", "pgbackrest.service", "disable"),
+    "a timer is stopped": of_unit("repo-a", "resilience-backup-metrics.timer", "stop"),
+    "a socket is disabled": of_unit("standby", "resilience-health.socket", "disable"),
     "a setting is edited": of_file("standby", f"{CONFIG}/conf.d/resilience.conf", "echo 'work_mem = 5MB' >>"),
     "pg_hba.conf has one more line": of_file("primary", f"{CONFIG}/pg_hba.conf", "echo 'local all x trust' >>"),
     "a configuration is deleted": of_file("repo-a", "/etc/pgbackrest.conf", "rm"),
@@ -88,6 +95,8 @@ def is_repaired(bench: Bench, name: str, change: Change) -> bool:
     def look() -> str:
         return lab.said(host, f"({change.look}) 2>&1 || true")
 
+    if change.package:
+        cache_package(bench, host, change.package)
     before = look()
     lab.said(host, change.made)
     if look() == before:
@@ -98,3 +107,12 @@ def is_repaired(bench: Bench, name: str, change: Change) -> bool:
     if not found:
         bench.play("site", "-e", "resilience_site_mode=full")
     return found
+
+
+def cache_package(bench: Bench, host: str, name: str) -> None:
+    """A stand-in for a mirror, which no host of a lab reaches: apt finds the package in its cache, and fresh lists."""
+    url, file = shlex.split(bench.lab.said(host, "apt-get download --print-uris %s", name))[:2]
+    subprocess.run(["/usr/lib/apt/apt-helper", "-qq", "download-file", url, bench.folder / file], check=True)
+    *copy, container = bench.lab.podman(host, "cp")
+    subprocess.run([*copy, bench.folder / file, f"{container}:/var/cache/apt/archives/"], check=True)
+    bench.lab.said(host, "touch /var/lib/apt/lists")
