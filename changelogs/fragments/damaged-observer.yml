@@ -2,3 +2,4 @@
 bugfixes:
   - site - it repairs an observer that cannot read the cluster's state. Before, the run went on with one host only, and said that no role had work.
   - cluster_info - an error shows its cause and the next command, instead of ``Task failed``.
+  - site - it takes ``REPLICATION`` from the probe's role, because gateways refuse such a role.

@@ -14,7 +14,9 @@ author: FraiseQL contributors (@fraiseql)
 description:
   - Runs as root on a member that role P(fraiseql.resilience.postgresql#role) has configured. The module itself becomes
     PostgreSQL's operating system user, so it works with every login that may become root.
-  - Adds what is missing and changes passwords. It removes no role, attribute, membership or privilege.
+  - Adds what is missing and changes passwords. It removes no role, membership or privilege.
+  - A role of O(roles) that logs in through a gateway loses C(REPLICATION), because the gateway would refuse it. Other
+    attributes stay.
   - Always creates the role C(resilience_reader), too. The collection's programs read application databases with this
     role. It has no password, may connect to every database, and may read all data.
   - The server stores passwords as SCRAM-SHA-256 and does not log them.
@@ -167,7 +169,7 @@ def act(params: dict[str, t.Any], *, check_mode: bool, run: command.Runner) -> d
     """The module's answer: ``{"changed", "changed_accounts", "replaced_passwords"}``."""
     server = LocalServer.of(json.loads(Path(params["descriptor"]).read_text(encoding="utf-8")), run)
     accounts = Accounts(server, timeout=params["timeout"], check_mode=check_mode)
-    changed = accounts.roles(params["roles"])
+    changed = accounts.roles(params["roles"], clients=(params.get("gateway") or {}).get("members", ()))
     changed += accounts.databases({role["database"]: role["name"] for role in params["roles"] if role["database"]})
     changed += accounts.reader()
     for role in params["roles"]:

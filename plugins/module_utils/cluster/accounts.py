@@ -48,10 +48,12 @@ class Accounts:
         #: Roles whose earlier password does not work any more.
         self.replaced: list[str] = []
 
-    def roles(self, wanted: t.Sequence[t.Mapping[str, t.Any]]) -> list[str]:
-        """Create the wanted roles, or correct them."""
+    def roles(self, wanted: t.Sequence[t.Mapping[str, t.Any]], clients: t.Collection[str] = ()) -> list[str]:
+        """Create the wanted roles, or correct them. ``clients`` are the roles that log in through a gateway."""
         found = {name: accounts_rules.Role(*role) for name, role in json.loads(self._ask("postgres", ROLES)).items()}
         needed = {role["name"]: list(accounts_rules.for_role(role, found.get(role["name"]))) for role in wanted}
+        for name in accounts_rules.refused_clients(wanted, found, clients):
+            needed[name].append(f"ALTER ROLE {identifier(name)} NOREPLICATION")
         self.replaced += [role["name"] for role in wanted if accounts_rules.replaces(role, found.get(role["name"]))]
         self._change("postgres", [one for statements in needed.values() for one in statements])
         return [name for name, statements in needed.items() if statements]

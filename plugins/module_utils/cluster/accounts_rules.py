@@ -130,6 +130,15 @@ def for_role(wanted: t.Mapping[str, t.Any], found: Role | None) -> t.Iterator[st
     yield from _rights(name, wanted, found)
 
 
+def refused_clients(
+    wanted: t.Sequence[t.Mapping[str, t.Any]], found: t.Mapping[str, Role], clients: t.Collection[str]
+) -> set[str]:
+    """The wanted roles that :data:`LOOKUP` refuses because someone has given them REPLICATION."""
+    served = {role["name"] for role in wanted if (role.get("acts_as") or role["name"]) in clients}
+    served -= {role["name"] for role in wanted if role.get("replication")}
+    return {name for name in served if found.get(name, Role()).replication}
+
+
 def _password(name: str, password: str | None, kept: str) -> t.Iterator[str]:
     if password is None:
         if kept:

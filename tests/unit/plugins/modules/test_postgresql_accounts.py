@@ -53,8 +53,8 @@ class Server:
     def sql(self, statement: str) -> str:
         return self.run(f"{self.bin}/psql", "-XAtqh", str(self.folder), "-c", statement, "postgres")
 
-    def act(self, *roles: dict[str, t.Any], check_mode: bool = False) -> list[str]:
-        params = {"roles": roles, "descriptor": self.folder / "member.json", "timeout": 60.0}
+    def act(self, *roles: dict[str, t.Any], check_mode: bool = False, **more: t.Any) -> list[str]:
+        params = {"roles": roles, "descriptor": self.folder / "member.json", "timeout": 60.0, **more}
         answer = act(params, check_mode=check_mode, run=as_superuser)
         assert answer["changed"] is bool(answer["changed_accounts"])
         return t.cast("list[str]", answer["changed_accounts"])
@@ -100,6 +100,16 @@ def test_roles_are_created_once_and_corrected_if_they_differ(server: Server) -> 
     server.sql("ALTER ROLE probe NOLOGIN")
     assert server.act(*ROLES) == ["probe"]
     assert "SCRAM" not in (server.folder / "log").read_text()
+
+
+def test_a_client_of_the_gateway_loses_a_right_to_replicate_that_it_should_not_have(server: Server) -> None:
+    gateway = {"group": "clients", "lookup": "probe", "members": [role["name"] for role in ROLES]}
+    server.act(*ROLES, gateway=gateway)
+    server.sql("ALTER ROLE probe REPLICATION")
+    assert server.act(*ROLES) == []
+    assert server.act(*ROLES, gateway=gateway) == ["probe"]
+    assert server.sql("SELECT name FROM resilience_lookup.secret_of('probe')") == "probe"
+    assert server.act(*ROLES, gateway=gateway) == []
 
 
 def test_the_reader_can_connect_to_databases_that_others_cannot(server: Server) -> None:
