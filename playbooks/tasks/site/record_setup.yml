@@ -35,7 +35,7 @@
   when:
     - site_roles | length > 0 and not ansible_check_mode and not __resilience_adopting
     - site_untagged
-    - resilience_layout.hosts | difference(ansible_play_hosts) | length == 0
+    - resilience_layout.hosts is subset(ansible_play_hosts)
 
 - name: site | record_setup | Warn about problems that no role repairs
   ansible.builtin.debug:
@@ -60,9 +60,19 @@
          else (('these roles would run: ' if ansible_check_mode else 'these roles ran: ') ~ due | join(', ')
          ~ ('' if site_untagged else '. The tags of this run may have left a part of it out')) }}
   vars:
-    due: "{{ resilience_layout.hosts | select('in', ansible_play_hosts) | map('extract', hostvars, 'site_roles') | flatten | unique }}"
+    due: "{{ resilience_layout.hosts | map('extract', hostvars, 'site_roles') | flatten | unique }}"
   register: result_lines
-  when: inventory_hostname == __resilience_speaker
+  when: inventory_hostname == __resilience_speaker and resilience_layout.hosts is subset(ansible_play_hosts)
+
+- name: site | record_setup | Warn about hosts whose setup has not ended
+  ansible.builtin.debug:
+    msg: >-
+      WARNING: This run has failed on {{ missed | join(', ') }}, or has left {{ 'it' if missed | length == 1 else 'them' }} out.
+      Next: run the playbook site again, on all hosts of {{ resilience_cluster }}.
+  vars:
+    missed: "{{ resilience_layout.hosts | reject('in', ansible_play_hosts) }}"
+  register: result_lines
+  when: inventory_hostname == __resilience_speaker and missed | length > 0
 
 - name: site | record_setup | Show the address of the gateway
   ansible.builtin.debug:
