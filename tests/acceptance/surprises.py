@@ -17,6 +17,8 @@ REMOVED = re.compile(r"changed: \[([\w.-]+)\] => \(item=(/\S+)\)")
 ACCOUNTS = re.compile(r"/etc/(passwd|group|shadow|gshadow|subuid|subgid)-?")
 #: The collection's own lists of the files that it has written.
 RECORDS = {"/etc/fraiseql-resilience/created.json", "/etc/fraiseql-resilience/written.json"}
+#: Python writes this cache when a program imports a module. It is announced with that module.
+BYTECODE = re.compile(r"__pycache__/(\w+)\.[\w-]+\.pyc$")
 #: Patroni writes this file from its configuration. The test compares the settings instead.
 OF_PATRONI = re.compile(r"/etc/postgresql/.*/postgresql(\.base)?\.conf\.backup|/etc/postgresql/.*/postgresql\.conf")
 
@@ -64,7 +66,7 @@ def of_files(
     def is_announced(host: str, path: str) -> bool:
         within = any(host == other and folder.endswith("/") and path.startswith(folder) for other, folder in named)
         implied = (ACCOUNTS.fullmatch(path) and host in accounts) or (patroni and OF_PATRONI.fullmatch(path))
-        return (host, path) in named or within or bool(implied) or path in RECORDS
+        return (host, BYTECODE.sub(r"\1.py", path)) in named or within or bool(implied) or path in RECORDS
 
     return [
         *(f"{host}: {path} changed" for host, path in sorted(changed) if not is_announced(host, path)),

@@ -125,8 +125,9 @@ def test_backups_begin_after_a_restart_if_archive_mode_was_off(site: Site, recor
 def test_the_playbooks_work(site: Site) -> None:
     if site.cluster.consumed:
         failover_slot.leave_unread(site, PRIMARY, "pg-a2")
-    for playbook in ("backup", "verify", "switchover"):
-        site.succeed(playbook, "-e resilience_candidate=pg-a2")
+    site.succeed("backup")
+    site.succeed("verify")
+    site.succeed("switchover", "-e resilience_candidate=pg-a2")
     assert site.ask("SELECT pg_is_in_recovery()")["pg-a2"] == "f"
     assert site.lab.client("CREATE TABLE resilience.later ()", **site.cluster.client("pg-a2")).error == ""
     assert "Clients can write: yes" in site.succeed("status")
