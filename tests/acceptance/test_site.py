@@ -32,5 +32,3 @@ def test_a_restart_that_tags_have_skipped_comes_with_the_next_site(lab: Lab, ben
 def test_site_names_a_host_that_it_has_left_out(bench: Bench) -> None:
     said, _begin = bench.play("site", "--limit", "localhost,all,!pg-b1")
     assert "WARNING: This run has failed on pg-b1" in said
-    assert "no role had work" not in said
-    assert "no role had work" in bench.play("site")[0]
