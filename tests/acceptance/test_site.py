@@ -31,4 +31,21 @@ def test_a_restart_that_tags_have_skipped_comes_with_the_next_site(lab: Lab, ben
 
 def test_site_names_a_host_that_it_has_left_out(bench: Bench) -> None:
     said, _begin = bench.play("site", "--limit", "localhost,all,!pg-b1")
+    assert "WARNING: This run has left out pg-b1" in said
+    assert "these roles ran" in said
+
+
+def test_site_names_a_host_that_has_failed_half_way(lab: Lab, bench: Bench) -> None:
+    unit = "/etc/systemd/system/resilience-health.service"
+    # Ansible ends the run if all hosts of a play fail. So a second host has the same work.
+    for member in ("pg-a2", "pg-b1"):
+        lab.said(member, f"echo '# edited' >>{unit}")
+    lab.said("pg-b1", f"mount --bind -o ro {unit} {unit}")
+    try:
+        said, _begin = bench.play("site", "-e", "resilience_site_trial=false", may_fail=True)
+    finally:
+        lab.said("pg-b1", f"umount {unit}")
     assert "WARNING: This run has failed on pg-b1" in said
+    said, _begin = bench.play("site")
+    assert "WARNING: This run" not in said
+    assert "# edited" not in lab.said("pg-b1", f"cat {unit}")

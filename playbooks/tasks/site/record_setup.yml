@@ -60,19 +60,21 @@
          else (('these roles would run: ' if ansible_check_mode else 'these roles ran: ') ~ due | join(', ')
          ~ ('' if site_untagged else '. The tags of this run may have left a part of it out')) }}
   vars:
-    due: "{{ resilience_layout.hosts | map('extract', hostvars, 'site_roles') | flatten | unique }}"
+    due: "{{ ansible_play_hosts | map('extract', hostvars, 'site_roles') | flatten | unique }}"
   register: result_lines
-  when: inventory_hostname == __resilience_speaker and resilience_layout.hosts is subset(ansible_play_hosts)
+  # A host that is missing may have had work.
+  when: inventory_hostname == __resilience_speaker and (due | length > 0 or resilience_layout.hosts is subset(ansible_play_hosts))
 
 - name: site | record_setup | Warn about hosts whose setup has not ended
   ansible.builtin.debug:
     msg: >-
-      WARNING: This run has failed on {{ missed | join(', ') }}, or has left {{ 'it' if missed | length == 1 else 'them' }} out.
+      WARNING: This run has {{ 'failed on' if failed else 'left out' }} {{ (failed or missing) | join(', ') }}.
       Next: run the playbook site again, on all hosts of {{ resilience_cluster }}.
   vars:
-    missed: "{{ resilience_layout.hosts | reject('in', ansible_play_hosts) }}"
+    missing: "{{ resilience_layout.hosts | reject('in', ansible_play_hosts) }}"
+    failed: "{{ missing | select('in', ansible_play_hosts_all) }}"
   register: result_lines
-  when: inventory_hostname == __resilience_speaker and missed | length > 0
+  when: inventory_hostname == __resilience_speaker and missing | length > 0
 
 - name: site | record_setup | Show the address of the gateway
   ansible.builtin.debug:
