@@ -37,15 +37,16 @@ def test_site_names_a_host_that_it_has_left_out(bench: Bench) -> None:
 
 def test_site_names_a_host_that_has_failed_half_way(lab: Lab, bench: Bench) -> None:
     unit = "/etc/systemd/system/resilience-health.service"
+    drop_ins = "/run/systemd/system/resilience-health.service.d"
     # Ansible ends the run if all hosts of a play fail. So a second host has the same work.
     for member in ("pg-a2", "pg-b1"):
         lab.said(member, f"echo '# edited' >>{unit}")
-    lab.said("pg-b1", f"mount --bind -o ro {unit} {unit}")
+    lab.said("pg-b1", f"mkdir -p {drop_ins} && printf '[Service]\\nExecStartPre=false\\n' >{drop_ins}/fails.conf")
     try:
         said, _begin = bench.play("site", "-e", "resilience_site_trial=false", may_fail=True)
     finally:
-        lab.said("pg-b1", f"umount {unit}")
+        lab.said("pg-b1", f"rm -r {drop_ins} && systemctl daemon-reload && systemctl reset-failed")
     assert "WARNING: This run has failed on pg-b1" in said
     said, _begin = bench.play("site")
     assert "WARNING: This run" not in said
-    assert "# edited" not in lab.said("pg-b1", f"cat {unit}")
+    bench.play("status")
