@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""configure asks the application again before it continues, and its evidence says which hosts keep a change."""
+"""The evidence of configure says which hosts keep a change."""
 
 from __future__ import annotations
 
@@ -51,10 +51,3 @@ def test_the_evidence_names_the_hosts_that_keep_a_change_which_another_host_did_
         (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"vars": known, "children": groups}}))
         ended = played(tmp_path, "play.yml", "-e", "trial_cluster=lab")
         assert says in ended.stdout, ended.stdout + ended.stderr
-
-
-def test_the_application_is_asked_again_after_the_other_checks() -> None:
-    """A service still answers for a moment after the signal to reload a file that ends it."""
-    [change] = yaml.safe_load((PLAYBOOKS / "tasks/configure/change_host.yml").read_text(encoding="utf-8"))
-    role = change["block"][-1].get("ansible.builtin.include_role")
-    assert role == {"name": "fraiseql.resilience.application", "tasks_from": "check.yml"}

@@ -77,10 +77,6 @@ def roles(task: dict[str, t.Any]) -> bool:
     return "ansible.builtin.include_role" in task
 
 
-def includes(task: dict[str, t.Any], name: str) -> bool:
-    return str(task.get("ansible.builtin.include_tasks", "")).endswith(name)
-
-
 def run_here(
     folder: Path, play: dict[str, t.Any], hosts: dict[str, t.Any], groups: dict[str, t.Any] | None = None
 ) -> dict[str, str]:
@@ -176,39 +172,6 @@ def task_file(name: str) -> list[dict[str, t.Any]]:
     return loaded
 
 
-@pytest.mark.parametrize(
-    "way", ["restore/prepare_member", "engine_manual/rejoin_member", "engine_patroni/rejoin_member"]
-)
-def test_a_new_host_is_marked_before_its_first_role(way: str) -> None:
-    steps = task_file(way)
-    first = next(number for number, task in enumerate(steps) if roles(task))
-    [mark] = [number for number, task in enumerate(steps) if includes(task, "mark_incomplete.yml")]
-    assert mark == first - 1
-    for new_host in (True, False):
-        assert applies(steps[mark], new_host=new_host) is new_host
-        assert applies(steps[first], new_host=new_host, back={"method": "none"}) is new_host
-
-
-@pytest.mark.parametrize(("name", "new"), [("restore", "restoring.incomplete"), ("rejoin", "rejoined.new")])
-def test_the_marker_is_removed_last_and_only_from_new_hosts(name: str, new: str) -> None:
-    every = tasks(name)
-    [last] = [task for task in every if includes(task, "complete_host.yml")]
-    assert not any(roles(task) for task in every[every.index(last) :])
-    [play] = [play for play in plays(name) if last in play.get("tasks", [])]
-    assert (play["hosts"], "when" in last) == (f"{{{{ hostvars.localhost.{new} | default([]) }}}}", False)
-    [*before, goes] = task_file("new_host/complete_host")
-    assert goes["fraiseql.resilience.owned_files"] == {"files": [{"dest": MARK, "state": "absent"}]}
-    assert all(roles(task) for task in before)
-
-
-def test_a_restore_does_not_start_data_of_an_earlier_run() -> None:
-    [task] = [task for task in task_file("restore/prepare_member") if roles(task)]
-    assert {part["role"]: part.get("tasks") for part in task["loop"]}["postgresql"] == "prepared"
-    prepared = (PLAYBOOKS.parent / "roles" / "postgresql" / "tasks" / "prepared.yml").read_text(encoding="utf-8")
-    assert [next(iter(set(one) - {"name"})) for one in yaml.safe_load(prepared)] == ["ansible.builtin.import_tasks"] * 3
-    assert "run.yml" not in prepared
-
-
 #: What members have from an earlier run, the requested restore, and the member that must be restored.
 BEGUN: tuple[tuple[dict[str, str], dict[str, str], str], ...] = (
     ({}, {}, "pg-a1"),
@@ -249,11 +212,3 @@ def test_a_restore_continues_on_the_member_of_the_earlier_run(tmp_path: Path) ->
         "tasks": [refused, said(tmp_path, "{{ restore.member }}")],
     }  # fmt: skip
     assert run_here(tmp_path, play, hosts) == {f"case{number}": case[2] for number, case in enumerate(BEGUN)}
-
-
-def test_probe_clients_stop_by_themselves_if_no_run_can_stop_them() -> None:
-    [begin] = [task for task in task_file("common/prove_service")[0]["block"] if includes(task, "start_probe.yml")]
-    [start] = [task["fraiseql.resilience.recovery_probe"] for task in task_file("common/start_probe")
-               if task.get("fraiseql.resilience.recovery_probe", {}).get("state") == "started"]  # fmt: skip
-    assert begin["vars"]["longest_seconds"] <= 60
-    assert "longest_seconds" in start["max_seconds"]

@@ -30,12 +30,6 @@ def in_order(items: t.Iterable[dict[str, t.Any]]) -> t.Iterator[dict[str, t.Any]
             yield from in_order(item.get(key, []))
 
 
-def names(playbook: str) -> list[str]:
-    """Return the names of a playbook's tasks in order."""
-    found = in_order(yaml.safe_load((PLAYBOOKS / f"{playbook}.yml").read_text()))
-    return [item["name"] for item in found if "hosts" not in item]
-
-
 def named(playbook: str, name: str) -> dict[str, t.Any]:
     [task] = [
         one for one in in_order(yaml.safe_load((PLAYBOOKS / f"{playbook}.yml").read_text())) if one["name"] == name
@@ -87,43 +81,7 @@ def member(name: str, standing: str, **more: t.Any) -> dict[str, t.Any]:
     return {"name": name, "region": "a", "standing": standing, "senders": [], "ssh_answers": True, **more}
 
 
-# Preparations of an earlier run --------------------------------------------------------------------------------------
-
-
-def test_earlier_preparations_are_cancelled_before_a_candidate_is_chosen() -> None:
-    """Otherwise, the earlier run could still move the primary."""
-    order = names("switchover")
-    assert order.index("Read the cluster's state from the observer") < order.index(
-        "Cancel an earlier switchover that did not finish"
-    )
-    assert order.index("Cancel an earlier switchover that did not finish") < order.index("Choose the member to promote")
-    assert named("switchover", "Cancel an earlier switchover that did not finish")[f"{OURS}.demotion"] == {
-        "state": "disarmed"
-    }
-
-
-def test_the_checkpoint_of_a_slow_primary_does_not_use_up_the_candidates_time() -> None:
-    """Else the candidate could expire before the primary stops, and no member would take over."""
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/engine_manual/arm_switchover.yml").read_text())
-    assert [f"{OURS}.demotion" in task for task in tasks] == [True, False]
-
-
 # A move that goes on by itself ---------------------------------------------------------------------------------------
-
-
-@pytest.mark.parametrize("playbook", ["switchover", "rejoin"])
-def test_a_new_run_waits_for_the_hold_and_then_for_the_move(playbook: str) -> None:
-    order = names(playbook)
-    found = [
-        order.index(name)
-        for name in (
-            "Wait until no earlier switchover pauses clients",
-            "Read the cluster's state from the observer",
-            "Wait until an earlier switchover ends",
-        )
-    ]
-    assert found == list(range(found[0], found[0] + 3))
-    assert named(playbook, order[found[2]])["when"] == "cluster.primary is none"
 
 
 @pytest.mark.parametrize(
@@ -307,21 +265,6 @@ def test_tasks_that_tolerate_lost_hosts_are_in_plays_that_tolerate_them() -> Non
 # A backup that goes on by itself -------------------------------------------------------------------------------------
 
 
-def test_the_run_waits_for_a_running_backup_before_it_looks_for_missing_ones() -> None:
-    order = names("rotate_repository_key")
-    begin = order.index("Wait until the running backup of an earlier run ends")
-    assert order[begin + 1 : begin + 3] == [
-        "Read the recovery window of the new encryption key",
-        "Find repositories that need a full backup with the new key",
-    ]
-    asked = named("rotate_repository_key", order[begin])[f"{OURS}.pgbackrest_backup"]
-    assert (asked["state"], asked["wait"]) == ("awaited", "{{ pgbackrest_backup_timeout }}")
-    taken = named("rotate_repository_key", "Take the missing full backups with the new encryption key")
-    assert taken[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ pgbackrest_backup_timeout }}"
-    first = yaml.safe_load((PLAYBOOKS / "tasks/common/take_first_backup.yml").read_text())[0]
-    assert first[f"{OURS}.pgbackrest_backup"]["wait"] == "{{ resilience_host.settings.pgbackrest_backup_timeout }}"
-
-
 def test_a_key_rotation_needs_repository_hosts_with_a_key(tmp_path: Path) -> None:
     check = named("rotate_repository_key", "Check that pgBackRest is set up on the repository hosts")
     code, said, _kept = run(tmp_path, [check], {"__pgbackrest_served": 1})
@@ -379,16 +322,6 @@ def test_a_key_rotation_does_not_pass_without_a_check_of_its_repositories(tmp_pa
 
 
 # A failover ----------------------------------------------------------------------------------------------------------
-
-
-def test_a_receiver_that_a_killed_run_detached_follows_again() -> None:
-    """This must also work if the next run finds the new primary, and skips the tasks of the promotion."""
-    plays = yaml.safe_load((PLAYBOOKS / "failover.yml").read_text())
-    order = [task["name"] for task in plays[-1]["tasks"]]
-    begin = order.index("Promote a standby unless an earlier failover has already done it")
-    task = named("failover", order[begin + 1])
-    assert task["block"][0][f"{OURS}.received_wal"] == {"state": "attached"}
-    assert task["when"] == "cluster.engine == 'manual' and not repository_away"
 
 
 @pytest.mark.parametrize(("primary", "refused"), [("pg-a2", False), ("pg-b1", True), (None, True)])

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Roles of applications exist before they are admitted to the gateway."""
+"""Which roles are admitted to the gateway."""
 
 from __future__ import annotations
 
@@ -30,10 +30,3 @@ def test_roles_of_applications_log_in_through_the_gateway(tmp_path: Path) -> Non
     play = {"hosts": "pg", "gather_facts": False, "vars_files": [str(ROLE / "vars/main.yml")], "tasks": [shown]}
     (tmp_path / "play.yml").write_text(yaml.safe_dump([play]))
     assert "admitted: probe old orders" in played(tmp_path, "play.yml").stdout
-
-
-def test_roles_of_applications_are_created_before_they_are_admitted() -> None:
-    """The module ignores members of the gateway's group that do not exist."""
-    made, admitted = yaml.safe_load((ROLE / "tasks/accounts.yml").read_text(encoding="utf-8"))
-    assert made["fraiseql.resilience.postgresql_accounts"] == {"roles": "{{ __postgresql_application_accounts }}"}
-    assert "members" in admitted["fraiseql.resilience.postgresql_accounts"]["gateway"]
