@@ -33,7 +33,7 @@ argument_specs:
       resilience_site_mode:
         description: >-
           `quick` runs only the roles whose variables, files, packages, units, PostgreSQL roles or backups differ from the last setup.
-          `full` runs all roles, with their checks.
+          `full` runs all roles, with their checks. With `--limit` or `--tags`, the mode is always `full`.
         type: str
         choices: [quick, full]
         default: quick

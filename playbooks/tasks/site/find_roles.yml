@@ -19,7 +19,8 @@
   vars:
     # A host that --limit leaves out may have changed, and roles of the other hosts would have to follow.
     whole: "{{ resilience_layout.hosts is subset(ansible_play_hosts) }}"
-    quick: "{{ resilience_site_mode | default('quick') == 'quick' and whole and not __resilience_adopting }}"
+    # With --tags, the user has chosen the tasks. A run without any task would be an error.
+    quick: "{{ resilience_site_mode | default('quick') == 'quick' and whole and 'all' in ansible_run_tags and not __resilience_adopting }}"
   register: site_look
 
 - name: site | find_roles | Plan on which hosts each role runs
