@@ -65,14 +65,13 @@
   # A host that is missing may have had work.
   when: inventory_hostname == __resilience_speaker and (due | length > 0 or resilience_layout.hosts is subset(ansible_play_hosts))
 
-- name: site | record_setup | Warn about hosts whose setup has not ended
+- name: site | record_setup | Warn about hosts that --limit has left out
   ansible.builtin.debug:
     msg: >-
-      WARNING: This run has {{ 'failed on' if failed else 'left out' }} {{ (failed or missing) | join(', ') }}.
+      WARNING: This run has left out {{ missing | join(', ') }}.
       Next: run the playbook site again, on all hosts of {{ resilience_cluster }}.
   vars:
-    missing: "{{ resilience_layout.hosts | reject('in', ansible_play_hosts) }}"
-    failed: "{{ missing | select('in', ansible_play_hosts_all) }}"
+    missing: "{{ resilience_layout.hosts | reject('in', ansible_play_hosts_all) }}"
   register: result_lines
   when: inventory_hostname == __resilience_speaker and missing | length > 0
 
