@@ -1,10 +1,10 @@
 ---
 # Included on the members, once they run.
-- name: site | check_repositories | Read whether the member is the primary
+- name: site | check_repositories | Read the timeline if the member is the primary
   ansible.builtin.include_tasks: ../runbook/run_sql.yml
   vars:
     member: "{{ inventory_hostname }}"
-    statement: SELECT NOT pg_is_in_recovery()
+    statement: SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8) WHERE NOT pg_is_in_recovery()
     reads: true
 
 - name: site | check_repositories | Check that the member reaches every repository
@@ -14,11 +14,12 @@
     # Only the primary can check archiving. The other members check that they can read every repository.
     check: "{{ archives }}"
   vars: &archives
-    archives: "{{ member_sql.stdout == 't' and not __postgresql_unarchived | default(false) }}"
+    archives: "{{ member_sql.stdout != '' and not __postgresql_unarchived | default(false) }}"
 
 - name: site | check_repositories | Copy missing timeline history files to each repository
   ansible.builtin.include_role:
     name: fraiseql.resilience.pgbackrest
     tasks_from: histories.yml
   vars: *archives
-  when: archives and resilience_layout.repos | length > 1
+  # The first timeline has no history.
+  when: archives and resilience_layout.repos | length > 1 and member_sql.stdout != '00000001'

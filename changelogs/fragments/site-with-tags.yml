@@ -1,0 +1,5 @@
+---
+bugfixes:
+  - site - with ``--tags``, it runs the chosen tasks even if their roles have no work. Before, it failed, and so did ``make drill`` after ``make site``.
+minor_changes:
+  - site - a first setup is quicker. It does not restart a health agent that does not run yet, and looks for no history of timeline 1.
