@@ -56,7 +56,6 @@ SLOW_FILES = (
 #: Faults and rare cases that take too long for CI. Only ``make acceptance`` runs them.
 ACCEPTANCE_FILES = (
     "playbooks/test_awx.py",
-    "playbooks/test_configure_planned.py",
     "playbooks/test_detect.py",
     "playbooks/test_incident.py",
     "playbooks/test_incident_monitored.py",

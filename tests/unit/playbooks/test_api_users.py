@@ -5,15 +5,11 @@
 
 from __future__ import annotations
 
-import json
 import typing as t
+from pathlib import Path
 
 import pytest
-import yaml
-from described import described
-from local_play import played
-
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
+from simulation import Simulation
 
 QUERY = {"query": "{ orders { id } }"}
 READY = {"application_readiness_url": "http://127.0.0.1:8080/ready"}
@@ -42,30 +38,8 @@ CLUSTERS: dict[str, tuple[dict[str, dict[str, t.Any]], list[dict[str, t.Any]]]] 
 }
 
 
-@pytest.fixture(scope="module")
-def requests(tmp_path_factory: pytest.TempPathFactory) -> dict[str, t.Any]:
-    folder = tmp_path_factory.mktemp("play")
-    tasks = yaml.safe_load((catalogue.TOP / "playbooks/tasks/common/start_probe.yml").read_text(encoding="utf-8"))
-    [start] = [task for task in tasks if task.get("fraiseql.resilience.recovery_probe", {}).get("state") == "started"]
-    api = start["fraiseql.resilience.recovery_probe"]["api"]
-    write = {"ansible.builtin.copy": {"content": {"api": api}, "dest": "{{ playbook_dir }}/{{ resilience_cluster }}"}}
-    plays = [
-        {
-            "hosts": "localhost",
-            "gather_facts": False,
-            "vars": {"resilience_cluster": name, "resilience_layout": described(hosts, applications=list(hosts))},
-            "tasks": [{**write, "vars": start["vars"]}],
-        }
-        for name, (hosts, _requests) in CLUSTERS.items()
-    ]
-    groups = {name: {"hosts": hosts} for name, (hosts, _requests) in CLUSTERS.items()}
-    (folder / "inventory.yml").write_text(yaml.safe_dump(groups))
-    (folder / "plays.yml").write_text(yaml.safe_dump(plays))
-    ended = played(folder, "plays.yml")
-    assert ended.returncode == 0, ended.stdout + ended.stderr
-    return {name: json.loads((folder / name).read_text())["api"] for name in CLUSTERS}
-
-
 @pytest.mark.parametrize("cluster", CLUSTERS)
-def test_users_of_the_api_send_their_requests_there(requests: dict[str, t.Any], cluster: str) -> None:
-    assert requests[cluster] == CLUSTERS[cluster][1]
+def test_users_of_the_api_send_their_requests_there(tmp_path: Path, cluster: str) -> None:
+    hosts, requests = CLUSTERS[cluster]
+    run = Simulation(tmp_path, hosts=hosts, groups={"applications": list(hosts)}).tasks("tasks/common/start_probe.yml")
+    assert run.given("recovery_probe state=started", "api") == [requests], run.said

@@ -6,16 +6,12 @@
 from __future__ import annotations
 
 import http.server
-import sys
 import threading
 import typing as t
 from pathlib import Path
 
 import pytest
-import yaml
-from local_play import played
-
-VERIFY = Path(__file__).resolve().parents[3] / "playbooks/runbooks/application_crashed/verify.yml"
+from simulation import Simulation
 
 
 class Application(http.server.BaseHTTPRequestHandler):
@@ -46,16 +42,10 @@ def url() -> t.Iterator[str]:
 )
 def test_the_answer_decides(url: str, tmp_path: Path, starting: int, within: int, lost: bool, verdict: str) -> None:
     Application.starting = starting
-    _grouped, play = yaml.safe_load(VERIFY.read_text(encoding="utf-8"))
-    _cluster, *asking, judging = play["tasks"]
-    [check, _cluster_check] = judging["vars"]["checks"]
-    shown = {"ansible.builtin.debug": {"msg": f"verdict: {check['verdict']}"}}
-    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    away = {"ansible_connection": "ssh", "ansible_host": "127.0.0.1", "ansible_port": 1}
-    hosts = {"observer": local, "app": {**(away if lost else local), "application_readiness_url": url}}
-    (tmp_path / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts}}))
-    variables = {**play["vars"], "resilience_layout": {"applications": ["app"]}, "resilience_verify_within": within}
-    own = {"hosts": "observer", "gather_facts": False, "vars": variables, "tasks": [*asking, shown]}
-    (tmp_path / "play.yml").write_text(yaml.safe_dump([own]))
-    ended = played(tmp_path, "play.yml")
-    assert f"verdict: {verdict}" in ended.stdout, ended.stdout + ended.stderr
+    hosts = Simulation(
+        tmp_path, real=["uri"], away=["app"] if lost else [], groups={"applications": ["app"]},
+        hosts={"app": {"application_readiness_url": url}},
+    )  # fmt: skip
+    run = hosts.playbook("runbooks.application_crashed.verify", resilience_verify_within=within)
+    assert [checks[0]["verdict"] for checks in run.given("set_fact", "scenario_checks")] == [verdict], run.said
+    assert run.passed == (verdict == "passed")

@@ -17,6 +17,7 @@ import pytest
 import yaml
 from evidence_folders import make_key
 from local_play import played
+from simulation import Run, Simulation
 
 PLAYBOOKS = Path(__file__).resolve().parents[3] / "playbooks"
 #: Every variable that a playbook reads.
@@ -45,33 +46,24 @@ def test_an_empty_answer_of_a_survey_counts_as_not_set(tmp_path: Path, answer: s
     assert "left: resilience_region resilience_verify_host pg-a2." in ended.stdout, ended.stdout + ended.stderr
 
 
-def planned(folder: Path, members: dict[str, str], *options: str, **approved: t.Any) -> t.Any:
+def planned(folder: Path, members: dict[str, str], *options: str, **approved: t.Any) -> Run:
     """Run the tasks that compare the plan, with this state of the members."""
-    tasks = yaml.safe_load((PLAYBOOKS / "tasks/common/awx_plan.yml").read_text(encoding="utf-8"))
     read = {"members": [{"name": name, "standing": standing} for name, standing in members.items()]}
-    assert "fraiseql.resilience.cluster_info" in tasks[0]
-    variables = {
-        "operation": "failover",
-        "awx_cluster": read,
-        "approval_given": {"subject_sha256": "1f", "plan": None, **approved},
-    }
-    play = {"hosts": "localhost", "gather_facts": False, "vars": variables, "tasks": tasks[1:]}
-    (folder / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}")
-    (folder / "own.yml").write_text(yaml.safe_dump([play]))
-    return played(folder, "own.yml", *options, ANSIBLE_SHOW_CUSTOM_STATS="true")
+    given = {"subject_sha256": "1f", "plan": None, **approved}
+    known = {"operation": "failover", "confirmed": {"observer": "observer"}, "approval_given": given}
+    return Simulation(folder, {"cluster_info": read}).tasks("tasks/common/awx_plan.yml", *options, **known)
 
 
 def test_a_plan_that_changed_after_its_approval_is_refused(tmp_path: Path) -> None:
-    shown = planned(tmp_path, SEEN, "--check").stdout
-    told = json.JSONDecoder().raw_decode(shown[shown.index("{", shown.index("RUN: ")) :])[0]
+    [told] = planned(tmp_path, SEEN, "--check").given("set_stats", "data")
     plan = told["resilience_plan"]["failover"]
     assert plan == {"variables": "1f", "members": SEEN}
-    assert planned(tmp_path, SEEN, plan=plan).returncode == 0
+    assert planned(tmp_path, SEEN, plan=plan).passed
     back = planned(tmp_path, {**SEEN, "pg-a1": "primary"}, plan=plan)
-    assert back.returncode != 0
-    assert "pg-a1 was unseen and is primary now" in " ".join(back.stdout.split())
+    assert not back.passed
+    assert "pg-a1 was unseen and is primary now" in back.said
     other = planned(tmp_path, SEEN, plan=plan, subject_sha256="2e")
-    assert "Variables of the inventory changed" in " ".join(other.stdout.split())
+    assert "Variables of the inventory changed" in other.said
 
 
 class Awx(http.server.ThreadingHTTPServer):

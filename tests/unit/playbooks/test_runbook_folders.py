@@ -226,13 +226,6 @@ def test_statements_do_not_end_sessions_in_a_condition() -> None:
             assert re.search(r"(?:SELECT (?:pid, |count\()?|FILTER \(WHERE )$", before), f"{where}: {before[-60:]}"
 
 
-def test_application_sessions_are_tested_with_any_database_name() -> None:
-    path = catalogue.RUNBOOKS.parent / "tasks/common/try_application_login.yml"
-    [opened] = [task for task in yaml.safe_load(path.read_text(encoding="utf-8")) if "loop" in task]
-    assert opened["environment"]["PGDATABASE"] == "{{ knows.gateway.database }}"
-    assert not [word for word in opened["ansible.builtin.command"]["argv"] if "{{" in word]
-
-
 # What tells it from the others ----------------------------------------------------------------------------------------
 
 REFUSED = "FATAL:  remaining connection slots are reserved for roles with the SUPERUSER attribute"

@@ -8,19 +8,13 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-import yaml
-from alert_cases import TOP
-from local_play import played
+from simulation import Simulation
 
 
 @pytest.mark.parametrize(("health", "ended"), [("up up", True), ("up unknown", False), ("up down", False), ("", False)])
 def test_the_check_waits_for_every_target(tmp_path: Path, health: str, ended: bool) -> None:
     """After its start, Prometheus needs a whole interval until it has scraped every target."""
-    [task] = yaml.safe_load((TOP / "roles/monitoring/tasks/check.yml").read_text(encoding="utf-8"))
-    told = {"data": {"activeTargets": [{"health": one} for one in health.split()]}}
-    asked = {"ansible.builtin.assert": {"that": task["until"]}, "vars": {task["register"]: {"json": told}}}
-    play = {"hosts": "localhost", "gather_facts": False, "tasks": [asked]}
-    (tmp_path / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    (tmp_path / "inventory.yml").write_text("all: {hosts: {localhost: {ansible_connection: local}}}", encoding="utf-8")
-    done = played(tmp_path, "play.yml")
-    assert (done.returncode == 0) is ended, done.stdout
+    targets = [{"health": one, "labels": {"instance": "pg-a1"}} for one in health.split()]
+    hosts = Simulation(tmp_path, {"uri": {"json": {"data": {"activeTargets": targets}}}})
+    run = hosts.role("monitoring", "check.yml", on="observer")
+    assert (run.passed, len(run.asked("uri")) > 1) == (ended, not ended), run.said

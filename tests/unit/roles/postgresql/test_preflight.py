@@ -6,39 +6,27 @@
 from __future__ import annotations
 
 import re
-import sys
 import typing as t
 from pathlib import Path
 
 import pytest
 import yaml
-from local_play import played
+from simulation import Run, Simulation
 
 ROLE = Path(__file__).resolve().parents[4] / "roles" / "postgresql"
-TASK = "preflight | Check that postgresql_settings changes no recovery settings"
 VARIABLES = yaml.safe_load((ROLE / "vars/main.yml").read_text(encoding="utf-8"))
 OWNED: dict[str, str] = VARIABLES["__postgresql_settings_owned"]
 
 
-def judged(folder: Path, **settings: t.Any) -> tuple[int, str]:
-    tasks = yaml.safe_load((ROLE / "tasks/preflight.yml").read_text(encoding="utf-8"))
-    own = {name: VARIABLES[name] for name in ("__postgresql_settings_owned", "__postgresql_settings_refused")}
-    play = {
-        "hosts": "localhost", "gather_facts": False, "vars": {**own, "postgresql_settings": settings},
-        "tasks": [task for task in tasks if task["name"] == TASK],
-    }  # fmt: skip
-    (folder / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    here = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    (folder / "inventory.yml").write_text(yaml.safe_dump({"all": {"hosts": {"localhost": here}}}))
-    done = played(folder, "play.yml")
-    return done.returncode, " ".join(f"{done.stdout} {done.stderr}".split())
+def judged(folder: Path, **settings: t.Any) -> Run:
+    return Simulation(folder).role("postgresql", "preflight.yml", on="pg-a1", postgresql_settings=settings)
 
 
 def test_settings_without_an_effect_on_recovery_are_allowed(tmp_path: Path) -> None:
     taken = {"work_mem": "64MB",
              "default_transaction_isolation": "repeatable read", "default_transaction_read_only": False,
              "datestyle": "German, DMY", "idle_in_transaction_session_timeout": 15000}  # fmt: skip
-    assert judged(tmp_path, **taken)[0] == 0
+    assert judged(tmp_path, **taken).passed
 
 
 @pytest.mark.parametrize(
@@ -53,9 +41,8 @@ def test_settings_without_an_effect_on_recovery_are_allowed(tmp_path: Path) -> N
     ],
 )
 def test_settings_that_recovery_needs_cannot_be_changed(tmp_path: Path, settings: dict[str, t.Any], said: str) -> None:
-    code, told = judged(tmp_path, **settings)
-    assert code != 0
-    assert said in told, told
+    run = judged(tmp_path, **settings)
+    assert not run.passed and said in run.said, run.said
 
 
 def test_settings_that_the_roles_write_cannot_be_changed() -> None:

@@ -10,13 +10,10 @@ import typing as t
 from pathlib import Path
 
 import pytest
-import yaml
-from described import DESCRIBED
-from local_play import played
+from simulation import Simulation
 
-ROLE = Path(__file__).parents[4] / "roles" / "replication"
 PRIMARY: dict[str, t.Any] = {
-    "name": "pg-a1", "primary": True, "system": "7", "timeline": 3, "senders": ["pg-a2", "repo-receiver"],
+    "name": "pg-a1", "primary": True, "well": True, "system": "7", "timeline": 3, "senders": ["pg-a2", "repo-receiver"],
     "limits": {"max_connections": 200, "max_wal_senders": 16},
 }  # fmt: skip
 STANDBY = {**PRIMARY, "name": "pg-a2", "primary": False, "senders": []}
@@ -24,21 +21,10 @@ STANDBY = {**PRIMARY, "name": "pg-a2", "primary": False, "senders": []}
 
 def checked(folder: Path, primary: dict[str, t.Any], standby: dict[str, t.Any]) -> str:
     """The output of the role's checks if the members gave these answers."""
-    tasks = yaml.safe_load((ROLE / "tasks/check.yml").read_text(encoding="utf-8"))[1:]
-    play = {"hosts": "all", "gather_facts": False, "vars_files": [str(ROLE / "vars/main.yml")], "tasks": tasks}
-    (folder / "play.yml").write_text(yaml.safe_dump([play]), encoding="utf-8")
-    hosts = {one["name"]: {"__replication_answer": {"stdout": json.dumps(one)}} for one in (primary, standby)}
-    variables = {
-        "ansible_connection": "local", "resilience_cluster": "orders", **DESCRIBED,
-        "resilience_ha_engine": "manual", "resilience_postgresql_port": 5432, "resilience_postgresql_version": 17,
-        "resilience_postgresql_cluster_name": "main",
-    }  # fmt: skip
-    groups = {name: {"hosts": dict.fromkeys(hosts)} for name in ("orders", "members")}
-    inventory = {"all": {"hosts": hosts, "vars": variables, "children": groups}}
-    (folder / "inventory.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
-    ended = played(folder, "play.yml")
-    assert (ended.returncode == 0) is ("Next:" not in ended.stdout), ended.stdout
-    return ended.stdout
+    answers = {f"shell_info @{one['name']}": {"stdout": json.dumps(one)} for one in (primary, standby)}
+    run = Simulation(folder, answers).role("replication", "check.yml", on="pg-a1,pg-a2")
+    assert run.passed is ("Next:" not in run.said), run.said
+    return run.said
 
 
 def test_a_primary_with_its_standby_passes(tmp_path: Path) -> None:

@@ -1,0 +1,39 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A killed switchover goes on by itself on the hosts. The next run waits for it."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from simulation import Simulation, cluster
+
+MOVE, HOLD = "tasks/switchover/await_switchover.yml", "tasks/switchover/await_resume.yml"
+
+
+@pytest.mark.parametrize(("armed", "seconds"), [("demotion", 150), ("promotion", 150), ("nothing", 5)])
+def test_the_wait_for_a_lost_primary_is_shorter_than_for_a_moving_one(tmp_path: Path, armed: str, seconds: int) -> None:
+    run = Simulation(tmp_path, {f"{armed} @pg-a2": {"changed": True}}, away=["pg-b1"]).tasks(MOVE, cluster=cluster())
+    assert run.passed, run.said
+    assert run.given("cluster_info", "primary_within") == [seconds]
+    assert {call["check_mode"] for call in run.asked("demotion") + run.asked("promotion")} == {True}, "it only asks"
+
+
+def test_a_host_without_an_answer_may_still_be_armed(tmp_path: Path) -> None:
+    dumb = {"failed": True, "msg": "systemctl gave no answer within 10 s and was killed"}
+    run = Simulation(tmp_path, {"demotion @pg-a2": dumb}).tasks(MOVE, cluster=cluster())
+    assert not run.passed and "gave no answer" in run.said, run.said
+
+
+@pytest.mark.parametrize(("away", "looks"), [([], 3), (["pg-a1"], 1)], ids=["there", "away"])
+def test_a_new_run_waits_for_a_hold_if_it_can_ask_the_gateway(tmp_path: Path, away: list[str], looks: int) -> None:
+    states = [{"stdout": state} for state in ("active", "deactivating", "inactive")]
+    run = Simulation(tmp_path, {"shell_info": states}, away=away).tasks(HOLD, gateway="pg-a1")
+    assert run.passed and len(run.asked("shell_info")) == looks, run.said
+
+
+def test_a_hold_that_does_not_end_stops_the_run(tmp_path: Path) -> None:
+    run = Simulation(tmp_path, {"shell_info": {"stdout": "active"}}).tasks(HOLD, gateway="pg-a1")
+    assert not run.passed and len(run.asked("shell_info")) > 10, run.said
