@@ -73,7 +73,7 @@ def plan(names: t.Sequence[str], state: str, shown: str, *, planning: bool) -> P
     old = sorted({line.removeprefix(OLD) for line in shown.splitlines() if line.startswith(OLD)} - set(names))
     if state == "reloaded":
         verbs = {name: "start" if units[name].get("ActiveState") in ENDED else VERBS[state] for name in known}
-        return Plan(verbs, [], old, stale=bool(old))
+        return Plan(verbs, [], old, stale=bool(old) or "start" in verbs.values())
     down = [name for name in known if units[name].get("ActiveState") != "active"]
     disabled = [name for name in known if units[name].get("UnitFileState") not in ENABLED]
     due = {name: VERBS[state] for name in known if state == "restarted" or name in down + disabled}

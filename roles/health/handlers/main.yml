@@ -13,7 +13,7 @@
     state: stopped
     daemon_reload: true
   listen: Reopen the socket of the health agent
-  when: &runs not ansible_check_mode and __health_running.stdout != ''
+  when: &runs not ansible_check_mode and __health_running.stdout | length > 0
 
 - name: Restart the socket of the health agent
   fraiseql.resilience.units:

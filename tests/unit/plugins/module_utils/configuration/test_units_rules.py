@@ -38,7 +38,7 @@ ANSWER = "\n".join(UNITS.values())
         ("unanswered", "started", ["enable", "daemon-reload", "start"]),
         ("well", "restarted", ["daemon-reload", "restart"]),
         ("disabled", "reloaded", ["reload"]),
-        ("stopped", "reloaded", ["start"]),
+        ("stopped", "reloaded", ["daemon-reload", "start"]),
     ],
 )
 def test_what_systemctl_does(unit: str, state: str, commands: list[str]) -> None:
