@@ -9,8 +9,10 @@ No module runs unless the test asks for it. What the modules do is tested with r
 
 from __future__ import annotations
 
+import functools
 import json
 import sys
+import tempfile
 import typing as t
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -136,6 +138,10 @@ class Simulation:
         (self.folder / "inventory.yml").write_text(yaml.safe_dump(whole, sort_keys=False))
 
     def _played(self, playbook: str, *options: str) -> Run:
+        assert _is_simulated(), "this version of Ansible would run the tasks on this machine"
+        return self._run(playbook, *options)
+
+    def _run(self, playbook: str, *options: str) -> Run:
         answers = self.answers | {key: result for key, result in USUAL.items() if key not in self.answers}
         (self.folder / "answers.json").write_text(
             json.dumps({"answers": answers, "real": self.real, "away": self.away})
@@ -145,3 +151,14 @@ class Simulation:
         ended = played(self.folder, playbook, *options, ANSIBLE_CALLBACK_PLUGINS=str(STAND_INS))
         said = " ".join(f"{ended.stdout} {ended.stderr}".replace("\\", "").split())
         return Run(ended.returncode == 0, said, [json.loads(line) for line in calls.read_text().splitlines()])
+
+
+@functools.cache
+def _is_simulated() -> bool:
+    """Ansible only warns if it cannot load the stand-in, which replaces private methods."""
+    with tempfile.TemporaryDirectory() as folder:
+        play = {"hosts": "localhost", "gather_facts": False, "tasks": [{"ansible.builtin.command": "false"}]}
+        Path(folder, "play.yml").write_text(yaml.safe_dump([play]))
+        Path(folder, "inventory.yml").write_text("all: {}")
+        run = Simulation(Path(folder))._run("play.yml")
+    return run.passed and run.hosts("command") == ["localhost"]
