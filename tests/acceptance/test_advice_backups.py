@@ -235,7 +235,7 @@ CASES = (
          asks=(play("repository_restore", repository_before="$moment", around=wrong_key),)),
     Case(
         settings_restored, name="configuration", asks=(
-            play(SITE, around=SECOND_OF_THE_NAME),
+            play(SITE, site_mode="full", around=SECOND_OF_THE_NAME),
             play("configure", postgresql_max_connections=150, postgresql_restart_allowed=True),
             play("configure", configure_deadline_seconds=5, postgresql_max_connections=150),
         ),

@@ -123,7 +123,7 @@ CASES = (
         play("configure", configure_require_commit=True, ha_engine="patroni"),
     )),
     Case(changed("far", CHECKSUMS.format("--disable") + RESTART, CHECKSUMS.format("--enable") + RESTART),
-         name="checksums_off", asks=(play("configure", SITE, around=HALF_MADE), play(SITE))),
+         name="checksums_off", asks=(play("configure", SITE, around=HALF_MADE), play(SITE, site_mode="full"))),
     Case(second_primary, asks=(play(SITE), tasks("members", "status", REPLICATION_CHECK))),
     Case(LOWERED, name="lowered_by_hand", asks=(module("near", "configure", "configuration", state="effective"),)),
     Case(primary_larger, asks=(play("runbooks.replay_paused.respond", SITE),)),
