@@ -3,4 +3,4 @@ bugfixes:
   - site - with ``--tags``, it runs the chosen tasks even if their roles have no work. Before, it failed, and so did ``make drill`` after ``make site``.
   - units - systemd reads its files again before a reload starts a unit that was stopped.
 minor_changes:
-  - site - a first setup is quicker. It does not restart a health agent that does not run yet, and looks for no history of timeline 1.
+  - site - a first setup looks for no history of timeline 1.

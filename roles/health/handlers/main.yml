@@ -1,11 +1,4 @@
 ---
-# An agent that does not run needs no restart: the role starts it, on all hosts at once.
-- name: Read whether the health agent runs
-  fraiseql.resilience.shell_info:
-    cmd: systemctl is-active resilience-health.socket resilience-health.service | grep -vx -e inactive -e failed || true
-  listen: [Reopen the socket of the health agent, Restart the health agent]
-  register: __health_running
-
 # The order matters: systemd can reopen a socket only while its service is stopped.
 - name: Stop the health agent whose socket changes
   ansible.builtin.systemd_service:
@@ -13,23 +6,22 @@
     state: stopped
     daemon_reload: true
   listen: Reopen the socket of the health agent
-  when: &runs not ansible_check_mode and __health_running.stdout | length > 0
+  when: not ansible_check_mode
 
 - name: Restart the socket of the health agent
   fraiseql.resilience.units:
     names: [resilience-health.socket]
     state: restarted
   listen: Reopen the socket of the health agent
-  when: *runs
+  when: not ansible_check_mode
 
 # One after the other: gateways end the sessions of a primary whose agent gives no answer for a second.
-- name: Restart the service of the health agent
+- name: Restart the health agent
   fraiseql.resilience.units:
     names: [resilience-health.service]
     state: restarted
-  listen: Restart the health agent
   throttle: 1
-  when: *runs
+  when: not ansible_check_mode
 
 # A new agent takes over from the old one, so gateways always get an answer. Hosts that share a machine would slow each other's agents down.
 - name: Reload the health agent
@@ -37,5 +29,5 @@
     names: [resilience-health.service]
     state: reloaded
   throttle: 1
-  # With a new unit, the agent has just restarted, or starts next.
+  # With a new unit, the agent has just restarted.
   when: not ansible_check_mode and __health_left_service | default({}) is not changed
