@@ -10,17 +10,18 @@
         probe_database: "{{ resilience_probe_database }}"
         stanza: "{{ resilience_layout.stanza }}"
         repos: "{{ resilience_layout.repos if inventory_hostname == resilience_layout.repository_host else [] }}"
-
-- name: site | find_roles | Compare the host with the record of its last setup
-  fraiseql.resilience.setup_record:
-    roles: "{{ site_setup.roles }}"
-    cluster: "{{ site_setup.cluster }}"
-    only: "{{ resilience_host.roles if quick else [] }}"
+      compared: "{{ resilience_host.roles if quick else [] }}"
   vars:
     # A host that --limit leaves out may have changed, and roles of the other hosts would have to follow.
     whole: "{{ resilience_layout.hosts is subset(ansible_play_hosts) }}"
     # With --tags, the user has chosen the tasks. A run without any task would be an error.
     quick: "{{ resilience_site_mode | default('quick') == 'quick' and whole and 'all' in ansible_run_tags and not __resilience_adopting }}"
+
+- name: site | find_roles | Compare the host with the record of its last setup
+  fraiseql.resilience.setup_record:
+    roles: "{{ site_setup.roles }}"
+    cluster: "{{ site_setup.cluster }}"
+    only: "{{ site_setup.compared }}"
   register: site_look
 
 - name: site | find_roles | Plan on which hosts each role runs
