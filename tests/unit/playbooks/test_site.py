@@ -15,14 +15,25 @@ WITHOUT_WORK: dict[str, t.Any] = {
     "site_roles": [], "site_look": {"left_over": []}, "__resilience_speaker": "pg-a1", "__resilience_layout_file": "",
     "__resilience_shape": {},
 }  # fmt: skip
+STORE: dict[str, t.Any] = {"pgbackrest_s3_endpoint": "store", "pgbackrest_s3_bucket": "backups"}
 
 
 @pytest.mark.parametrize(("option", "quick"), [("--tags", False), ("--skip-tags", True)])
 def test_chosen_tasks_run_even_if_their_roles_have_no_work(tmp_path: Path, option: str, quick: bool) -> None:
     """Otherwise, the run would fail because it did nothing."""
     hosts = Simulation(tmp_path, {"setup_record": {"failed": True}}, real=["include_role"])
-    run = hosts.playbook("site", option, "upkeep")
+    # With one fork, a host fails before the next one is asked. This must not change the mode.
+    run = hosts.playbook("site", option, "upkeep", "--forks=1")
     assert {bool(compared) for compared in run.given("setup_record", "only")} == {quick}, run.said
+
+
+@pytest.mark.parametrize(("timeline", "copies"), [("00000001", False), ("00000002", True), ("", False)])
+def test_only_a_primary_with_a_history_copies_it(tmp_path: Path, timeline: str, copies: bool) -> None:
+    """A standby answers with no timeline."""
+    hosts = Simulation(tmp_path, {"command": {"stdout": timeline}})
+    run = hosts.tasks("tasks/site/check_repositories.yml", on="pg-a1", **STORE)
+    assert run.passed, run.said
+    assert bool(run.asked("include_role histories.yml")) == copies
 
 
 @pytest.mark.parametrize(("on", "left_out"), [("all", False), ("all:!pg-b1", True)])

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import json
 import re
 import typing as t
@@ -35,6 +36,8 @@ def answer(executor: TaskExecutor, module: str, arguments: Result) -> Result | N
     line = " ".join([f"{module} @{host}", *(f"{name}={value}" for name, value in arguments.items()), ""])
     key = next((key for key in given["answers"] if matches(key, line)), None)
     with Path("calls.jsonl").open("a+") as calls:
+        # Hosts run in parallel, and must not read half a line or the same count.
+        fcntl.flock(calls, fcntl.LOCK_EX)
         calls.seek(0)
         earlier = sum(json.loads(call)["key"] == key for call in calls)
         call = {"module": module, "host": host, "arguments": arguments, "check_mode": task.check_mode}
