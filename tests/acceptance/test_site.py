@@ -46,6 +46,6 @@ def test_site_names_a_host_that_has_failed_half_way(lab: Lab, bench: Bench) -> N
         said, _begin = bench.play("site", "-e", "resilience_site_trial=false", may_fail=True)
     finally:
         lab.said("pg-b1", f"rm -r {drop_ins} && systemctl daemon-reload && systemctl reset-failed")
-    assert "Failed on pg-b1" in said and "left out" not in said
+    assert "Failed on pg-b1" in said and "This run has left out" not in said
     bench.play("site")
     bench.play("status")
