@@ -12,6 +12,7 @@
        | select('in', groups) | join(':') | default('!all', true) }}
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     is_member: "{{ inventory_hostname in resilience_layout.members }}"
   tasks:
@@ -49,6 +50,8 @@
 - name: Remove the operator's settings from the observers
   hosts: "resilience_observers_{{ resilience_cluster | default('') }}"
   gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Remove what new members would inherit
       fraiseql.resilience.owned_files:

@@ -9,6 +9,7 @@
   hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     stanza: "{{ resilience_layout.stanza }}"
     catalogue_path: "/var/lib/fraiseql-resilience/backups/{{ stanza }}/catalogue.jsonl"

@@ -175,7 +175,6 @@
   hosts: "{{ hostvars.localhost.rejoined.diverged | default([]) }}"
   gather_facts: false
   serial: 1
-  any_errors_fatal: true
   vars:
     observer: "{{ resilience_layout.observer }}"
   tasks:

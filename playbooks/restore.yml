@@ -288,6 +288,7 @@
   hosts: "{{ hostvars.localhost.restoring.others | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     observed: "{{ hostvars[resilience_layout.observer] }}"
   tasks:
@@ -321,6 +322,7 @@
   hosts: "{{ hostvars.localhost.restoring.new | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Set up PostgreSQL and replication on the new member
       ansible.builtin.include_role:

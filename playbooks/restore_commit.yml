@@ -31,7 +31,8 @@
   gather_facts: false
   vars:
     members: "{{ resilience_layout.members | sort }}"
-    reached: "{{ members | map('extract', hostvars) | selectattr('committed', 'defined') | map(attribute='inventory_hostname') }}"
+    # An unreachable member registers a result, too.
+    reached: "{{ members | map('extract', hostvars) | selectattr('committed.removed', 'defined') | map(attribute='inventory_hostname') }}"
     removed: "{{ reached | map('extract', hostvars) | map(attribute='committed.removed') | flatten }}"
   tasks:
     # This also spends the approval, so that it does not cover the data that a later restore keeps.

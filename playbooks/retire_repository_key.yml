@@ -11,6 +11,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     wanted: "{{ resilience_retire_generation | default(0) | int }}"
     earlier: "{{ __pgbackrest_generations | rejectattr('written') | selectattr('generation', '==', wanted | int) }}"

@@ -10,6 +10,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     directory: &directory "{{ resilience_host.tls.directory }}"
     address: &address "{{ resilience_host.address }}"
@@ -101,6 +102,7 @@
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     directory: *directory
   tasks:
@@ -119,7 +121,6 @@
 - name: Install the new certificates on one host after the other
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
-  any_errors_fatal: true
   serial: 1
   vars:
     directory: *directory
@@ -155,6 +156,7 @@
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     directory: *directory
     address: *address

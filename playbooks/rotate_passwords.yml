@@ -27,6 +27,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   check_mode: true
   vars:
     primary: "{{ hostvars[resilience_layout.observer].cluster.primary }}"
@@ -86,6 +87,7 @@
   hosts: "resilience_members_{{ resilience_cluster | default('') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     observer: "{{ resilience_layout.observer }}"
   tasks:
@@ -118,6 +120,7 @@
   hosts: "{{ resilience_cluster | default('unnamed') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars: &run
     observer: "{{ resilience_layout.observer }}"
     primary: "{{ hostvars[observer].cluster.primary }}"
@@ -125,6 +128,19 @@
     is_gateway: "{{ inventory_hostname in resilience_layout.gateways }}"
     is_member: "{{ inventory_hostname in resilience_layout.members }}"
   tasks:
+    # The playbook site goes on without a host that has failed.
+    - name: Check that every host has the new passwords
+      fraiseql.resilience.require:
+        that: left_out | length == 0
+        message: >-
+          The new passwords may be missing on {{ left_out | join(', ') }}, so the earlier passwords stay valid, too
+        next_step: correct the errors of these hosts, which are shown above, then run this command again
+        next_variables: {}
+        changed: true
+      vars:
+        left_out: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
+      run_once: true
+
     - name: Find clients that still use an earlier password
       ansible.builtin.include_tasks: tasks/rotate_passwords/find_old_logins.yml
       when: not ansible_check_mode
@@ -133,6 +149,7 @@
   hosts: "{{ resilience_cluster | default('unnamed') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     <<: *run
     in_use: "{{ groups[resilience_cluster] | map('extract', hostvars) | map(attribute='passwords_used', default=[]) | flatten | unique }}"

@@ -11,6 +11,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     observer: "{{ resilience_layout.observer }}"
   tasks:
@@ -210,6 +211,7 @@
   hosts: "{{ ['resilience_key_repositories', 'resilience_key_members'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     # Without this, the host would put the earlier file back at the deadline of that change.
     - name: Undo an interrupted configuration change
@@ -231,6 +233,7 @@
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Configure both encryption keys on the repository host
       ansible.builtin.include_role:
@@ -250,6 +253,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Configure both encryption keys on the member
       ansible.builtin.include_role:
@@ -261,6 +265,7 @@
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Load the variables of role pgbackrest
       ansible.builtin.include_role:
@@ -337,6 +342,7 @@
   hosts: "{{ ['resilience_key_repositories'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Configure the new encryption key on the repository host
       ansible.builtin.include_role:
@@ -350,6 +356,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     # Until then, the repository refuses this member's WAL, and the member keeps it.
     - name: Configure the new encryption key on the member
@@ -362,6 +369,7 @@
   hosts: "{{ ['resilience_key_repositories'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     # Repositories of earlier keys have numbers above 10. Old damage in them does not concern the new key.
     checks: >-

@@ -5,6 +5,7 @@
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
+  max_fail_percentage: 0
   tags: [always]
   pre_tasks:
     - name: Describe the cluster, and check its hosts and secrets
@@ -57,6 +58,7 @@
   hosts: "{{ hostvars.localhost.site_plan.etcd | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   roles:
     - fraiseql.resilience.etcd
 
@@ -64,6 +66,7 @@
   hosts: "{{ hostvars.localhost.site_plan.postgresql | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   roles:
     - role: fraiseql.resilience.postgresql
       vars:
@@ -73,6 +76,7 @@
   hosts: "{{ hostvars.localhost.site_plan.pgbackrest | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   roles:
     - fraiseql.resilience.pgbackrest
   tasks:
@@ -96,6 +100,7 @@
   hosts: "{{ resilience_cluster | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Turn on authentication in etcd
       ansible.builtin.include_role:
@@ -181,6 +186,7 @@
   hosts: "{{ hostvars.localhost.site_plan.any | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Complete the adoption of the cluster
       ansible.builtin.include_tasks: tasks/site/end_adoption.yml
@@ -206,6 +212,7 @@
   hosts: "{{ hostvars.localhost.site_members | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Restart members one by one if postgresql_restart_allowed is true
       ansible.builtin.include_role:
@@ -219,6 +226,5 @@
   hosts: "{{ hostvars.localhost.site_plan.application | default([]) }}"
   gather_facts: false
   serial: 1
-  any_errors_fatal: true
   roles:
     - fraiseql.resilience.application

@@ -86,7 +86,8 @@
       # A host whose plan was refused has not compared all its files.
       when: ansible_play_hosts_all | map('extract', hostvars) | selectattr('configure_refused', 'defined') | length == 0
 
-# Members that must restart first are in the first group.
+# Members that must restart first are in the first group. With any_errors_fatal, Ansible goes on after an unreachable host, so the other
+# hosts undo the change at once.
 - name: Change the configuration of one host after the other
   hosts: >-
     {{ ['resilience_first_' ~ trial_cluster | default(''), 'resilience_configured_' ~ trial_cluster | default('')]

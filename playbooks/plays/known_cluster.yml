@@ -23,6 +23,7 @@
   hosts: "{{ groups['resilience_observer_' ~ resilience_cluster | default('')] | default('all') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   run_once: true
   tasks:
     - name: Check that --limit does not exclude localhost

@@ -5,6 +5,7 @@
   hosts: "{{ hostvars.localhost.site_plan.any | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   check_mode: true
   # The later plays show the changes.
   diff: false
@@ -58,6 +59,7 @@
   hosts: "{{ hostvars.localhost.site_plan.any | default([]) }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     changing: >-
       {{ ansible_play_hosts | map('extract', hostvars) | selectattr('site_revised', 'defined') | selectattr('site_revised')

@@ -4,7 +4,6 @@
 - name: Run the commands on the runbook's page
   hosts: localhost
   gather_facts: false
-  any_errors_fatal: true
   vars:
     seen: "{{ hostvars[resilience_layout.observer] }}"
     members: "{{ resilience_layout.members | sort }}"

@@ -4,6 +4,7 @@
   hosts: "{{ resilience_cluster | default('unnamed') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: Check whether the host belongs to a lab
       ansible.builtin.stat:

@@ -110,14 +110,18 @@ class Simulation:
         role = {"name": f"fraiseql.resilience.{name}", "tasks_from": file}
         return self._included({"ansible.builtin.include_role": role}, on, variables, ())
 
-    def _included(self, task: Result, on: str, variables: Result, options: t.Sequence[str]) -> Run:
+    def plays(self, *plays: Result, options: t.Sequence[str] = (), **variables: t.Any) -> Run:
+        """Run these plays on the described cluster."""
         layout = described(self._hosts(), **self._groups(), resilience_postgresql_version=17, **variables)
         self._inventory(
             {"resilience_layout": layout, "resilience_host": "{{ resilience_layout.hosts[inventory_hostname] }}"}
             | variables
         )
-        (self.folder / "play.yml").write_text(yaml.safe_dump([{"hosts": on, "gather_facts": False, "tasks": [task]}]))
+        (self.folder / "play.yml").write_text(yaml.safe_dump(list(plays)))
         return self._played("play.yml", *options)
+
+    def _included(self, task: Result, on: str, variables: Result, options: t.Sequence[str]) -> Run:
+        return self.plays({"hosts": on, "gather_facts": False, "tasks": [task]}, options=options, **variables)
 
     def _groups(self) -> dict[str, list[str]]:
         usual = {"members": MEMBERS, "repositories": ["repo-a"], "gateways": ["observer"], "observers": ["observer"]}

@@ -8,6 +8,7 @@
   hosts: "{{ resilience_cluster }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   tasks:
     - name: List the injected faults of the host
       ansible.builtin.include_tasks: ../tasks/list_faults.yml

@@ -7,6 +7,7 @@
   hosts: "{{ resilience_cluster | default('unnamed') }}"
   gather_facts: false
   any_errors_fatal: true
+  max_fail_percentage: 0
   vars:
     directory: "{{ resilience_host.tls.directory }}"
     address: "{{ resilience_host.address }}"

@@ -13,7 +13,6 @@
 - name: Start pg_receivewal on every repository host
   hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
   gather_facts: false
-  any_errors_fatal: true
   tasks:
     - name: Start pg_receivewal if it does not run
       fraiseql.resilience.received_wal:

@@ -55,7 +55,7 @@ def judge(account: t.Mapping[str, t.Any], request: Request) -> dict[str, t.Any]:
     found = [
         *(_weighed(check_of(one), request, measured, probe.get("blind_seconds")) for one in account["checks"]),
         *chain_rules.checks(built, outage_expected=request.outage_expected, required=request.required),
-        *([] if request.failures_allowed else [_unharmed(probe)]),
+        *([] if request.failures_allowed else [_unharmed(probe, watched=request.outage_watched)]),
         *(objectives_rules.judge(request.objectives, measured) if request.outage_watched else []),
         *(check_of(one) for one in request.more_checks),
     ]
@@ -121,12 +121,13 @@ def _rto(
     return max(ended, default=min((gap.seconds for gap in gaps), default=None))
 
 
-def _unharmed(probe: t.Mapping[str, t.Any]) -> Check:
+def _unharmed(probe: t.Mapping[str, t.Any], *, watched: bool) -> Check:
+    name = "no_client_saw_an_error" if watched else "no_client_saw_an_error_afterwards"
     outcomes = probe["outcomes"]
     harmed = outcomes["failed"] + outcomes["unknown"]
     if harmed:
         reason = f"{outcomes['failed']} attempts of clients failed, {outcomes['unknown']} got no answer"
-        return Check("no_client_saw_an_error", Verdict.FAILED, reason)
+        return Check(name, Verdict.FAILED, reason)
     if not sum(outcomes.values()):
-        return Check("no_client_saw_an_error", Verdict.UNKNOWN, "no client attempted a commit")
-    return Check("no_client_saw_an_error", Verdict.PASSED, f"all {sum(outcomes.values())} attempts were acknowledged")
+        return Check(name, Verdict.UNKNOWN, "no client attempted a commit")
+    return Check(name, Verdict.PASSED, f"all {sum(outcomes.values())} attempts were acknowledged")

@@ -81,7 +81,7 @@ def view(report: t.Mapping[str, t.Any], ledger_lines: bytes) -> dict[str, t.Any]
         "figures": [figure(one["name"], one["text"]) for one in incident["times"]] if incident else figures(report),
         "api": api_lines(report),
         "checks": sorted(report["checks"], key=lambda check: ("failed", "unknown", "passed").index(check["verdict"])),
-        "pictures": _pictures(scene),
+        "pictures": _pictures(scene, watched=report["rto_seconds"] is not None),
         "phases": _phases(report),
         "words": [mark for mark in report["marks"] if mark["mark"] not in clocks.PHASES],
     }
@@ -171,14 +171,17 @@ def _scene(report: t.Mapping[str, t.Any], ledger_lines: bytes) -> Scene:
     return Scene(attempts, marks, (chain["t1"], chain["t7"]), "RTO", interval)
 
 
-def _pictures(scene: Scene) -> list[dict[str, t.Any]]:
+def _pictures(scene: Scene, *, watched: bool) -> list[dict[str, t.Any]]:
     """The outage in detail, and the whole recovery if it shows more. Each has a wide and a narrow version."""
     near, far = picture.close_up(scene), picture.whole(scene)
     shown: list[tuple[str, Window, Window | None]] = []
     if near is not None:
         harmed = any(not one.acked for one in scene.attempts) or not scene.attempts
-        caption = "The outage, as clients felt it" if harmed else "What clients felt: a wait, and no failure"
-        shown.append((caption, near, None))
+        # Without a measured RTO, the probe may have started after the outage.
+        quiet = (
+            "What clients felt: a wait, and no failure" if watched else "The probe's commits. No outage was measured"
+        )
+        shown.append(("The outage, as clients felt it" if harmed else quiet, near, None))
     if far is not None and (near is None or any(not near.holds(mark.at) for mark in scene.marks)):
         shown.append(("The whole recovery", far, near))
     return [

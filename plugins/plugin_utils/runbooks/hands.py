@@ -83,6 +83,7 @@ def _play(name: str, hosts: str, command: Command, parameters: t.Mapping[str, t.
         "hosts": hosts,
         "gather_facts": False,
         "any_errors_fatal": True,
+        "max_fail_percentage": 0,
         "environment": {key: filling.text(value) for key, value in parameters.items()},
         "tasks": [typed, ended],
     }

@@ -90,3 +90,11 @@ def test_another_member_restores_the_settings_if_the_one_that_changed_them_is_lo
     run = hosts.tasks("tasks/configure/keep_or_undo.yml", on="pg-a2,pg-b1", configure_roles=["patroni"], trial=trial)
     assert run.hosts("patroni") == ["pg-a2"], run.said
     assert run.given("patroni", "config") == [{"ttl": 30, "fraiseql_resilience_trial": None}]
+
+
+def test_the_other_hosts_undo_a_change_that_loses_a_host(tmp_path: Path) -> None:
+    hosts = hosts_of(tmp_path, MEMBERS)
+    hosts.away = ["pg-b1 state=armed"]
+    run = configured(hosts)
+    assert run.hosts("configuration state=armed") == ["pg-a2", "pg-b1"], run.said
+    assert "pg-a2" in run.hosts("configuration state=returned") and not run.asked("configuration state=confirmed")

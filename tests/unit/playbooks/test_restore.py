@@ -70,3 +70,8 @@ def test_it_continues_on_the_member_of_the_earlier_run_although_another_is_unrea
     target = {"resilience_restore_target": "2026-01-01 00:00:00+00"} if kind == "time" else {}
     run = hosts.playbook("restore", "--check", resilience_restore_type=kind, **target)
     assert run.hosts("recovery_window_info") == [member], run.said
+
+
+def test_no_member_is_stopped_unless_all_answer(tmp_path: Path) -> None:
+    run = Simulation(tmp_path, ANSWERS, away=["pg-b1"]).playbook("restore")
+    assert "There is no answer from pg-b1" in run.said and not run.asked("fencing"), run.said

@@ -220,4 +220,6 @@ def test_a_probe_that_started_after_the_recovery_proves_no_rto_and_no_rpo() -> N
     assert (found["verdict"], found["rto_seconds"], found["rpo"]["transactions"]) == ("passed", None, None)
     assert found["chain"]["t7"] is None
     assert not {"rto", "rpo_seconds", "availability"} & {check["name"] for check in found["checks"]}
+    strict = judged(account(lines), **late, failures_allowed=False)
+    assert "no_client_saw_an_error" not in {check["name"] for check in strict["checks"]}
     assert judged(account(lines, missing=[40]), **late)["verdict"] == "failed"

@@ -151,6 +151,8 @@ def test_a_switchover_without_failures_is_no_outage(
     assert "a wait, and no failure" in text
     assert "RTO 0.871 s" in text
     assert "The outage" not in text
+    late = report.of_judged({**switchover, "rto_seconds": None, "chain": dict.fromkeys(switchover["chain"])})
+    assert "no failure" not in page(about, bundle, late, quiet_ledger)
 
 
 def test_the_page_shows_the_outage_of_api_users(
