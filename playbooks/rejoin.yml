@@ -237,6 +237,13 @@
     - name: Set up verification and monitoring on the new member
       ansible.builtin.include_tasks: tasks/new_host/complete_host.yml
 
+# The last play prints the advice of a member that has refused.
+- name: Check that no member was lost on the way
+  ansible.builtin.import_playbook: plays/none_lost.yml
+  vars:
+    needed_hosts: "{{ hostvars.localhost.rejoining | default([]) | difference(hostvars.localhost.rejoined.refused | default([])) }}"
+    without_them: the rejoin is not complete
+
 - name: Sign the evidence of the rejoin
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false

@@ -403,6 +403,12 @@
     - name: Set up timers, verification and monitoring on the new host
       ansible.builtin.include_tasks: tasks/new_host/complete_host.yml
 
+- name: Check that the new hosts are complete
+  ansible.builtin.import_playbook: plays/none_lost.yml
+  vars:
+    needed_hosts: "{{ hostvars.localhost.restoring.incomplete | default([]) }}"
+    without_them: the data are restored, but the setup of the new hosts is not complete
+
 - name: Judge the restore
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false

@@ -107,6 +107,12 @@
     resilience_site_trial: false
   when: not ansible_check_mode
 
+- name: Check that every host has the new passwords
+  ansible.builtin.import_playbook: plays/none_lost.yml
+  vars:
+    needed_hosts: "{{ groups[resilience_cluster | default('')] | default([]) }}"
+    without_them: the earlier passwords stay valid beside the new ones
+
 - name: Let the probe clients log in with the new password
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
@@ -128,19 +134,6 @@
     is_gateway: "{{ inventory_hostname in resilience_layout.gateways }}"
     is_member: "{{ inventory_hostname in resilience_layout.members }}"
   tasks:
-    # The playbook site goes on without a host that has failed.
-    - name: Check that every host has the new passwords
-      fraiseql.resilience.require:
-        that: left_out | length == 0
-        message: >-
-          The new passwords may be missing on {{ left_out | join(', ') }}, so the earlier passwords stay valid, too
-        next_step: correct the errors of these hosts, which are shown above, then run this command again
-        next_variables: {}
-        changed: true
-      vars:
-        left_out: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) | sort }}"
-      run_once: true
-
     - name: Find clients that still use an earlier password
       ansible.builtin.include_tasks: tasks/rotate_passwords/find_old_logins.yml
       when: not ansible_check_mode

@@ -208,6 +208,12 @@
     - name: Record how the cluster is set up
       ansible.builtin.import_tasks: tasks/site/record_setup.yml
 
+- name: Check that no member is missing before a restart
+  ansible.builtin.import_playbook: plays/none_lost.yml
+  vars:
+    needed_hosts: "{{ hostvars.localhost.site_members | default([]) }}"
+    without_them: the setup is not complete, and this run restarts no other member
+
 - name: Restart members, or show which wait for a restart
   hosts: "{{ hostvars.localhost.site_members | default([]) }}"
   gather_facts: false

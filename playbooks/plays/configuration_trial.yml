@@ -136,3 +136,10 @@
         not_tested:
           - "Settings that wait for a restart or a switchover"
           - "Other clients than the probe"
+
+# Otherwise, the playbook site would go on, and write the configuration that the hosts have just undone.
+- name: Check that the observer has judged the configuration change
+  ansible.builtin.import_playbook: none_lost.yml
+  vars:
+    needed_hosts: "{{ groups['resilience_observer_' ~ trial_cluster | default('')] | default([]) }}"
+    without_them: the configuration change is not proven good

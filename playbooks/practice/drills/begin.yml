@@ -9,7 +9,6 @@
   hosts: "{{ resilience_cluster }}"
   gather_facts: false
   any_errors_fatal: true
-  max_fail_percentage: 0
   tasks:
     # A later task names each host that is down, and what to do about it.
     - name: End faults of an earlier drill on the host

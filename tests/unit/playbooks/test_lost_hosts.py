@@ -10,15 +10,21 @@ from pathlib import Path
 
 import pytest
 import yaml
-from simulation import PLAYBOOKS, Simulation
+from simulation import MEMBERS, PLAYBOOKS, Simulation
 
-#: Their next plays find the lost host, and say what to do. Each has a test with its playbook.
+IMPORT = "ansible.builtin.import_playbook"
+#: A later task finds the lost host, and says what to do.
 CHECKED_LATER = {
+    "End the faults that an earlier drill injected",
     "Prepare new hosts for the restore",
     "Stop PostgreSQL on every member",
     "Remove old data that an earlier restore kept on the members",
     "Change the configuration of one host after the other",
 }
+
+
+def step(on: str, *commands: str) -> dict[str, t.Any]:
+    return {"hosts": on, "gather_facts": False, "tasks": [{"ansible.builtin.command": one} for one in commands]}
 
 
 def stopping_plays() -> dict[str, dict[str, t.Any]]:
@@ -38,10 +44,6 @@ def stopping_plays() -> dict[str, dict[str, t.Any]]:
 def test_a_play_that_needs_all_its_hosts_ends_the_run(tmp_path: Path, play: str, fault: str) -> None:
     away = {"unreachable": ["pg-a2 first"], "fails": []}.get(fault, ["pg-a1 earlier"])
     hosts = Simulation(tmp_path, {"command @pg-a2 first": {"failed": True}}, away=away)
-
-    def step(on: str, *commands: str) -> dict[str, t.Any]:
-        return {"hosts": on, "gather_facts": False, "tasks": [{"ansible.builtin.command": one} for one in commands]}
-
     run = hosts.plays(
         step("members", "earlier"), step("members", "first", "second") | stopping_plays()[play], step("all", "later")
     )
@@ -49,15 +51,45 @@ def test_a_play_that_needs_all_its_hosts_ends_the_run(tmp_path: Path, play: str,
     assert not run.passed and "pg-b1" not in run.hosts("command second") and not run.asked("command later")
 
 
-def test_a_host_that_misses_the_new_passwords_keeps_the_earlier_ones_valid(tmp_path: Path) -> None:
-    """The playbook site goes on without such a host."""
-    hosts = Simulation(tmp_path, away=["pg-b1 site"])
-    rotation = yaml.safe_load((PLAYBOOKS / "rotate_passwords.yml").read_text(encoding="utf-8"))
-    after_site = [play for play in rotation if "password" in play["name"]][-3:]
-    site = {"hosts": "orders", "gather_facts": False, "tasks": [{"ansible.builtin.command": "site"}]}
-    run = hosts.plays(site, *after_site, options=["-e", "resilience_cluster=orders"])
-    assert "may be missing on pg-b1" in run.said, run.said
-    assert [call["module"] for call in run.calls if call["module"] != "command"] == ["require"]
+def last_plays(playbook: str, after: str) -> list[dict[str, t.Any]]:
+    """Return the plays of a playbook that follow the one with this name."""
+    path = PLAYBOOKS / playbook
+    plays = yaml.safe_load(path.read_text(encoding="utf-8"))
+    rest = plays[[play["name"] for play in plays].index(after) + 1 :]
+    return [play | {IMPORT: str(path.parent / play[IMPORT])} if IMPORT in play else play for play in rest]
+
+
+@pytest.mark.parametrize(
+    ("playbook", "after", "lost"),
+    [
+        ("rotate_passwords.yml", "Let every program use the new login roles", "repo-a"),
+        ("site.yml", "Record how the cluster is set up", "pg-b1"),
+        ("rejoin.yml", "Complete the setup of new members", "pg-b1"),
+        ("restore.yml", "Complete the setup of new hosts", "pg-b1"),
+        ("plays/configuration_trial.yml", "Keep or undo the configuration change on all hosts", "observer"),
+    ],
+)
+def test_no_restart_and_no_verdict_follows_the_loss_of_a_host(
+    tmp_path: Path, playbook: str, after: str, lost: str
+) -> None:
+    planned = {"site_members": MEMBERS, "rejoining": MEMBERS[1:], "restoring": {"incomplete": MEMBERS}}
+    (tmp_path / "tasks").symlink_to(PLAYBOOKS / "tasks")
+    run = Simulation(tmp_path, away=[lost], groups={"resilience_observer_orders": ["observer"]}).plays(
+        {"hosts": "localhost", "gather_facts": False, "tasks": [{"ansible.builtin.set_fact": planned}]},
+        step("orders", "earlier"),
+        *last_plays(playbook, after),
+        step("orders", "later"),
+        options=["-e", "resilience_cluster=orders trial_cluster=orders"],
+        resilience_other_variables=["resilience_layout", "resilience_host"],
+    )
+    assert f"{lost} failed or did not answer, so" in run.said and run.calls[-1]["module"] == "require", run.said
+
+
+def test_no_drill_begins_while_an_earlier_fault_remains(tmp_path: Path) -> None:
+    [ending, *_] = last_plays("practice/drills/begin.yml", "Check that the drill is confirmed and approved")
+    hosts = Simulation(tmp_path, {"script @pg-a2": {"failed": True}}, real=["include_role"])
+    run = hosts.plays(ending, step("orders", "later"), options=["-e", "resilience_cluster=orders"])
+    assert "on pg-a2 could not be ended" in run.said and not run.asked("command later"), run.said
 
 
 def test_an_undo_that_loses_a_member_signs_nothing(tmp_path: Path) -> None:
