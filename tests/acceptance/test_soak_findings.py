@@ -276,6 +276,22 @@ def test_the_advice_resumes_a_paused_patroni(fresh_patroni_lab: Lab, tmp_path: P
     follow_the_advice(fresh_patroni_lab, tmp_path)
 
 
+def test_the_advice_rebuilds_a_former_leader_whose_rewind_was_cut_off(fresh_patroni_lab: Lab, tmp_path: Path) -> None:
+    lab, machines, old = fresh_patroni_lab, Machines(fresh_patroni_lab), fresh_patroni_lab.primary
+    lab.sql(old, "CREATE TABLE later AS SELECT generate_series(1, 500)")
+    # A stand-in for a loss of power while pg_rewind copies files.
+    cut_off = f"#!/bin/sh\ntruncate --size=0 {DATA}/pg_wal/*.history; touch /tmp/cut-off; exit 1"
+    rewind = "/usr/lib/postgresql/17/bin/pg_rewind"
+    lab.said(old, f"mv {rewind} {rewind}.real && echo '{cut_off}' > {rewind} && chmod 755 {rewind}")
+    lab.said(old, f"""sed -i '1a [ "$1" = --help ] && exec {rewind}.real --help' {rewind} && sync""")
+    machines.power_off(old)
+    assert eventually(machines.primary, seconds=SECONDS)
+    machines.boot_all()
+    assert eventually(lambda: lab.on(old).run("test -e /tmp/cut-off").rc == 0, seconds=SECONDS)
+    follow_the_advice(lab, tmp_path)
+    assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.members] == ["500"] * 3
+
+
 def test_the_advice_replaces_a_primary_that_is_back_as_a_standby(fresh_lab: Lab, tmp_path: Path) -> None:
     lab, machines = fresh_lab, Machines(fresh_lab)
     machines.copy_disk("pg-a2")

@@ -168,6 +168,9 @@ def own_history(remains: Remains, source: Source) -> Ancestor | None:
     if remains.timeline is None:
         astray = remains.reached is not None and not leads_to(source, *remains.reached)
         return Ancestor(0, None) if remains.ended_as_primary or astray else None
+    if not remains.history and any(switch.parent == remains.timeline for switch in source.history):
+        # PostgreSQL writes no empty history file. A pg_rewind of Patroni was copying the primary's when it was cut off.
+        return None
     ancestor = common_ancestor(remains.timeline, remains.history, source.timeline, source.history) or Ancestor(0, None)
     twin = remains.ended_as_primary and remains.timeline == source.timeline
     return ancestor if twin or ancestor.timeline != remains.timeline else None

@@ -99,6 +99,8 @@ def test_the_history_of_a_member_is_read(member: dict[str, t.Any]) -> None:
     path = Path(member["data_dir"]) / "pg_wal" / "00000002.history"
     path.write_text("1\t0/5000148\tno recovery target specified\n", encoding="utf-8")
     assert [(switch.parent, switch.lsn) for switch in controldata_facts.own_history(member, 2)] == [(1, "0/5000148")]
+    path.write_bytes(bytes(41))
+    assert controldata_facts.own_history(member, 2) == []
 
 
 def test_a_missing_history_file_is_unknown(member: dict[str, t.Any]) -> None:

@@ -20,6 +20,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoi
     common_ancestor,
     decide,
     diverged,
+    forks_ahead,
+    own_history,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.recovery_end import TimelineSwitch
 
@@ -133,6 +135,15 @@ def test_two_timelines_with_the_same_number_can_be_different() -> None:
 def test_a_member_without_a_common_history_is_restored() -> None:
     assert common_ancestor(7, [], 9, []) is None
     assert decide(remains(timeline=7), PRIMARY._replace(timeline=9, history=())).method is Method.RESTORE
+
+
+def test_an_emptied_history_file_is_no_history_of_its_own_if_the_primary_has_left_that_timeline() -> None:
+    later = Source("pg-a2", "77", 4, left((1, "0/3000000"), (2, "0/5000148")))
+    emptied = remains(timeline=2, data_timeline=2, end_lsn="0/6000028")
+    decision = decide(emptied, later)
+    assert own_history(emptied, later) is None and decision.method is Method.RESTORE
+    assert [fork.lsn for fork in forks_ahead(emptied, later, decision)] == ["0/5000148"], "its commits are still read"
+    assert own_history(emptied._replace(timeline=3), later) is not None
 
 
 def test_a_member_is_restored_if_two_servers_wrote_the_same_timeline() -> None:
