@@ -408,6 +408,8 @@
   vars:
     needed_hosts: "{{ hostvars.localhost.restoring.incomplete | default([]) }}"
     without_them: the data are restored, but the setup of the new hosts is not complete
+    # A second restore would give up what clients have committed since this one.
+    completed_by: site
 
 - name: Judge the restore
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"

@@ -83,6 +83,7 @@ def test_no_restart_and_no_verdict_follows_the_loss_of_a_host(
         resilience_other_variables=["resilience_layout", "resilience_host"],
     )
     assert f"{lost} failed or did not answer, so" in run.said and run.calls[-1]["module"] == "require", run.said
+    assert ("fraiseql.resilience.site" in run.said) == (playbook == "restore.yml"), "a restore must not be repeated"
 
 
 def test_no_drill_begins_while_an_earlier_fault_remains(tmp_path: Path) -> None:
