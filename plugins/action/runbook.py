@@ -108,6 +108,7 @@ class _Work:
         self._cluster: str = given["cluster"]
         self._evidence = Path(given["evidence_directory"]).absolute()
         self._anew: bool = given["anew"]
+        self._shipped = Path(given["directory"]).absolute() == catalogue.RUNBOOKS
         self._way = {"ansible": Steps, "hand": Hands}[given["way"]]
         library.demand_engine(what, str(self._setting("resilience_ha_engine") or "manual"))
         stanza = str(self._setting("resilience_stanza") or self._cluster)
@@ -149,7 +150,9 @@ class _Work:
                 self._ask(came)
                 words = f"{self._what.root} needs a person at step {came} Evidence so far: {path}"
                 return {**answer, "verdict": "unknown", "end": None, "waits_for": asked, "msg": words}
-            answer["failed_playbook"] = walk.failed_playbook(self._what.books, self._what.root, kept.history().done)
+            answer["failed_playbook"] = walk.failed_playbook(
+                self._what.books, self._what.root, kept.history().done, shipped=self._shipped
+            )
             sealed = self._sealed(kept, came)
         end = {"step": came.where, "title": came.reason, "verdict": came.verdict}
         words = (

@@ -22,14 +22,13 @@ from following import (
     command,
     follow,
     followed,
-    healthy,
     module,
     places,
     play,
     staged,
     tasks,
 )
-from lab_hosts import Lab, eventually
+from lab_hosts import Lab
 
 SITE = "site"
 RESTART = "systemctl restart postgresql@$(basename $(dirname $data))-main"
@@ -73,26 +72,6 @@ def inventory_not_committed(scene: Scene) -> t.Iterator[None]:
 
 
 @contextlib.contextmanager
-def primary_larger(scene: Scene) -> t.Iterator[None]:
-    """Every member has a higher setting, but the far standby has not restarted with it."""
-
-    def restart(statement: str, *members: str) -> None:
-        for member in ("near", "far", "primary"):
-            scene.sql(member, statement)
-        for member in members:
-            # A standby starts with a lower value only after it has replayed the primary's.
-            assert eventually(lambda: healthy(scene.lab), seconds=120)
-            for each in ("primary", member):
-                scene.sql(each, "CHECKPOINT")
-            scene.said(member, "data=%s bash -euc %s", scene.data, RESTART)
-
-    scene.end.callback(restart, "ALTER SYSTEM RESET max_prepared_transactions", "primary", "near", "far")
-    restart("ALTER SYSTEM SET max_prepared_transactions = 200", "near", "primary")
-    assert eventually(lambda: scene.sql("far", "SELECT pg_is_wal_replay_paused()") == [["t"]], seconds=120)
-    yield
-
-
-@contextlib.contextmanager
 def second_primary(scene: Scene) -> t.Iterator[None]:
     """The far standby was promoted by mistake, and archives nothing. Then a person moves its data away."""
     scene.sql("far", "ALTER SYSTEM SET archive_command = 'false'")
@@ -126,7 +105,6 @@ CASES = (
          name="checksums_off", asks=(play("configure", SITE, around=HALF_MADE), play(SITE, site_mode="full"))),
     Case(second_primary, asks=(play(SITE), tasks("members", "status", REPLICATION_CHECK))),
     Case(LOWERED, name="lowered_by_hand", asks=(module("near", "configure", "configuration", state="effective"),)),
-    Case(primary_larger, asks=(play("runbooks.replay_paused.respond", SITE),)),
 )  # fmt: skip
 
 

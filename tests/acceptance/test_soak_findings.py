@@ -478,6 +478,46 @@ def test_a_switchover_does_not_stop_replay_for_the_higher_settings_of_its_candid
     assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
 
 
+def raise_in_inventory(lab: Lab) -> Path:
+    file = lab.directory / "group_vars" / "all" / "raised.json"
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text('{"postgresql_settings": {"max_worker_processes": 17}}', encoding="utf-8")
+    return file
+
+
+def await_paused_standbys(lab: Lab, primary: str) -> None:
+    standbys, paused = set(lab.members) - {primary}, "SELECT pg_is_wal_replay_paused()"
+    assert eventually(lambda: all(lab.sql(one, paused) == [["t"]] for one in standbys), seconds=SECONDS)
+
+
+@pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
+def test_the_advice_restarts_standbys_after_the_primary_took_a_higher_setting_first(
+    fixture: str, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
+    lab = request.getfixturevalue(fixture)
+    primary = lab.primary
+    request.addfinalizer(raise_in_inventory(lab).unlink)
+    written = lab.play("configure", tmp_path, seconds=3 * SECONDS)
+    assert written.rc == 0, written.said
+    patroni = f"patronictl --config-file /etc/patroni/config.yml restart --force lab {primary}"
+    lab.said(primary, f"systemctl restart {UNIT}" if fixture == "fresh_lab" else patroni)
+    await_paused_standbys(lab, primary)
+    follow_the_advice(lab, tmp_path)
+    assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
+
+
+def test_the_advice_raises_a_setting_that_only_the_primary_has(
+    fresh_lab: Lab, request: pytest.FixtureRequest, tmp_path: Path
+) -> None:
+    lab = fresh_lab
+    request.addfinalizer(raise_in_inventory(lab).unlink)
+    settings = "/etc/postgresql/17/main/conf.d/resilience.conf"
+    lab.said("pg-a1", f"echo 'max_worker_processes = 17' >> {settings} && systemctl restart {UNIT}")
+    await_paused_standbys(lab, "pg-a1")
+    follow_the_advice(lab, tmp_path)
+    assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
+
+
 @pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
 def test_a_fence_mark_of_a_running_member_is_found(
     fixture: str, request: pytest.FixtureRequest, tmp_path: Path

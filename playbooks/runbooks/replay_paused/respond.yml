@@ -1,5 +1,5 @@
 ---
-# Resume replay on every standby where it is paused.
+# Resume replay on every standby where it is paused. Restart a standby that has paused it because of a lower setting than the primary's.
 #
 #   ansible-playbook fraiseql.resilience.runbooks.replay_paused.respond -e resilience_cluster=orders --check      # the plan
 #   ansible-playbook fraiseql.resilience.runbooks.replay_paused.respond -e resilience_cluster=orders -e resilience_confirm=orders
@@ -9,28 +9,75 @@
     operation: respond
     runbook: replay_paused
 
-- name: Resume replay on every standby
-  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
+- name: Find the standbys whose replay is paused
+  hosts: &observer "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
       register: cluster
 
-    # PostgreSQL paused replay itself in this case, and would stop the standby if replay resumed.
-    - name: Check that standby resource settings are not below the primary's
+    - name: Store in a variable which standbys must restart
+      ansible.builtin.set_fact:
+        replay:
+          restarting: "{{ paused | intersect(below) | sort }}"
+          resuming: "{{ paused | difference(below) | sort }}"
+          asked: "{{ [cluster.primary] + paused | intersect(below) | sort if paused | intersect(below) else [] }}"
+      vars:
+        paused: "{{ cluster.members | selectattr('replay_paused') | map(attribute='name') }}"
+        below: "{{ cluster.hazards | selectattr('code', '==', 'setting_below_primary') | map(attribute='member') }}"
+      delegate_to: localhost
+      delegate_facts: true
+
+# PostgreSQL paused replay itself in this case, and would stop the standby if replay resumed. The primary only reports its values.
+- name: Restart standbys whose settings are below the primary's
+  hosts: "{{ hostvars.localhost.replay.asked | default([]) }}"
+  gather_facts: true
+  gather_subset: ["!all", "!min", distribution]
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  vars:
+    restarting: "{{ hostvars.localhost.replay.restarting }}"
+  tasks:
+    - name: Plan the restarts of the standbys
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.postgresql
+        tasks_from: restarts.yml
+      vars:
+        postgresql_restart_allowed: true
+        __postgresql_planning: true
+        __postgresql_skipped: true
+
+    - name: Check that every standby would start again
       fraiseql.resilience.require:
-        that: below | length == 0
+        that: postgresql_restart_plan.primary == observed.primary and restarting is subset(postgresql_restart_plan.now)
         message: >-
-          A standby has lower settings than its primary: {{ below | map(attribute='detail') | join('; ') }}. PostgreSQL pauses replay for
-          this reason, and the standby stops if replay resumes
+          {{ observed.hazards | selectattr('code', '==', 'setting_below_primary') | map(attribute='detail') | join('; ') }}.
+          It is not certain that {{ restarting | join(' and ') }} would start again with the values in the members' configuration files
+        next_step: set at least the values of {{ observed.primary }} in the inventory, run the playbook site, then run this command again
         next_playbook: site
       vars:
-        below: "{{ cluster.hazards | selectattr('code', '==', 'setting_below_primary') if paused | length > 0 else [] }}"
+        observed: "{{ hostvars[resilience_layout.observer].cluster }}"
+      when: inventory_hostname == ansible_play_hosts | first
 
+    - name: Restart one standby after the other
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.postgresql
+        tasks_from: restart_member.yml
+      loop: "{{ restarting }}"
+      loop_control:
+        loop_var: __postgresql_restarted
+      vars:
+        __postgresql_primary: "{{ postgresql_restart_plan.primary }}"
+      when: not ansible_check_mode
+
+- name: Resume replay on the other standbys
+  hosts: *observer
+  gather_facts: false
+  tasks:
     - name: Show on which standbys replay would resume
       ansible.builtin.debug:
-        msg: "replay would be resumed on {{ paused | join(', ') | default('no member, because it is not paused', true) }}"
+        msg: "replay would be resumed on {{ paused | join(', ') | default('no member', true) }}"
       when: ansible_check_mode
 
     - name: Resume replay on the standby
@@ -43,7 +90,7 @@
         loop_var: standby
       when: not ansible_check_mode
   vars:
-    paused: "{{ cluster.members | selectattr('replay_paused') | map(attribute='name') }}"
+    paused: "{{ hostvars.localhost.replay.resuming }}"
 
 - name: Check the runbook's result and sign its evidence
   ansible.builtin.import_playbook: ../end.yml

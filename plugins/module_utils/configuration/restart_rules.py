@@ -145,9 +145,9 @@ def _rises(one: Waiting) -> bool:
 
 def _too_low(standby: Member, primary: Member | None) -> t.Iterator[str]:
     """Settings with which the standby would not start beside this primary. Without a known primary: all that fall."""
-    for one in standby.waiting:
-        if one.name in NEEDED and int(one.configured) < (primary.limits[one.name] if primary else int(one.current)):
-            yield one.name
+    restarted = {**standby.limits, **{one.name: int(one.configured) for one in standby.waiting if one.name in NEEDED}}
+    needed = (primary or standby).limits
+    return (name for name, value in restarted.items() if value < needed[name])
 
 
 def _in_two_runs(falling: t.Sequence[str], rising: t.Sequence[str]) -> Step:

@@ -33,7 +33,7 @@
   changed_when: false
   when: inventory_hostname == __postgresql_primary
 
-# A standby whose settings are too low pauses replay until its own restart, so a paused standby counts as well.
+# A standby whose settings are too low pauses replay until its own restart, and does not connect again meanwhile. So it is not awaited.
 - name: restart_member | Wait until every standby streams again
   ansible.builtin.command:
     argv: "{{ __postgresql_ask + ['--command=' ~ __postgresql_follows] }}"
@@ -44,7 +44,8 @@
          | default('0/0', true) | trim }}
     __postgresql_follows: >-
       SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')
-      AND (pg_last_wal_replay_lsn() >= '{{ __postgresql_target }}'::pg_lsn OR pg_is_wal_replay_paused())
+      AND pg_last_wal_replay_lsn() >= '{{ __postgresql_target }}'::pg_lsn
+      OR pg_is_wal_replay_paused() AND {{ inventory_hostname != __postgresql_restarted }}
   register: __postgresql_streams
   until: __postgresql_streams.rc == 0 and __postgresql_streams.stdout | trim == 't'
   retries: "{{ postgresql_follow_timeout_seconds }}"

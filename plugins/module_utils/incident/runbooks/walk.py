@@ -139,18 +139,22 @@ def standing(books: Books, root: str, done: Sequence[Done]) -> Standing:
     return Standing(walk.where, frame.book, frame.step, frame.known, *(walk.ended or ()))
 
 
-def failed_playbook(books: Books, root: str, done: Sequence[Done]) -> str | None:
+def failed_playbook(books: Books, root: str, done: Sequence[Done], *, shipped: bool) -> str | None:
     """Return the playbook of the last action, if that failed and needs nothing but the cluster's name.
 
     Run by itself, the playbook prints its next command, such as the one that accepts a loss.
+
+    :param shipped: the runbooks are the collection's. Only then do their own playbooks have a name in it.
     """
     actions = [one for one in done if step_of(books, root, one.where).type == "action"]
     if not actions or actions[-1].outcome != "failure":
         return None
-    task = step_of(books, root, actions[-1].where).task
-    if task is None or task.playbook in OWN:
+    book, step = place_of(books, root, actions[-1].where)
+    if step.task is None or not set(step.task.variables) <= {"resilience_cluster", "resilience_confirm"}:
         return None
-    return task.playbook if set(task.variables) <= {"resilience_cluster", "resilience_confirm"} else None
+    if step.task.playbook in OWN:
+        return f"runbooks.{book.id}.{step.task.playbook}" if shipped else None
+    return step.task.playbook
 
 
 # Repeated checks ------------------------------------------------------------------------------------------------------

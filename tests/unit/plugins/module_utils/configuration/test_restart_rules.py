@@ -60,6 +60,12 @@ def test_remaining_standbys_restart_after_the_primary_has_a_lower_value() -> Non
     assert plan(members, allowed=True, primary_allowed=True).now == ()
 
 
+def test_a_standby_below_its_primary_restarts_only_with_the_higher_value() -> None:
+    larger = Member("a1", primary=True, limits={**LIMITS, "max_connections": 300})
+    assert plan([larger, *cluster(UP)[1:]], allowed=True, primary_allowed=False).now == ("a2", "b1")
+    assert plan([larger, *cluster(ANY)[1:]], allowed=True, primary_allowed=False).now == ()
+
+
 def test_without_a_restart_of_the_primary_settings_can_only_increase() -> None:
     assert plan(cluster(UP)[1:], allowed=True, primary_allowed=False).now == ("a2", "b1")
     alone = plan(cluster(DOWN)[1:], allowed=True, primary_allowed=True)

@@ -78,7 +78,7 @@ def test_each_outcome_leads_to_its_next_step(done: list[str], where: str, verdic
         ("failover", "resilience_cluster", "drain failure, drain success", None),
         ("failover", "resilience_cluster", "look failure", None),
         ("restore", "resilience_restore_target", "drain failure", None),
-        ("respond", "resilience_cluster", "drain failure", None),
+        ("respond", "resilience_cluster", "drain failure", "runbooks.cellar_wet.respond"),
     ],
 )
 def test_a_failed_playbook_is_advised_only_if_its_name_is_the_whole_command(
@@ -86,7 +86,10 @@ def test_a_failed_playbook_is_advised_only_if_its_name_is_the_whole_command(
 ) -> None:
     made = document()
     step(made, "drain")["task"] = {"playbook": playbook, "variables": {variable: "$CLUSTER"}}
-    assert walk.failed_playbook(books(made), "cellar_wet", outcomes(*last.split(", "))) == advised
+    done = outcomes(*last.split(", "))
+    assert walk.failed_playbook(books(made), "cellar_wet", done, shipped=True) == advised
+    of_site = walk.failed_playbook(books(made), "cellar_wet", done, shipped=False)
+    assert of_site == (None if playbook == "respond" else advised)
 
 
 def test_a_test_can_only_use_results_of_earlier_steps() -> None:
