@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -481,7 +482,8 @@ def test_a_switchover_does_not_stop_replay_for_the_higher_settings_of_its_candid
 def raise_in_inventory(lab: Lab) -> Path:
     file = lab.directory / "group_vars" / "all" / "raised.json"
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text('{"postgresql_settings": {"max_worker_processes": 17}}', encoding="utf-8")
+    variables = {"postgresql_settings": {"max_worker_processes": 17}, "resilience_ha_engine": lab.engine}
+    file.write_text(json.dumps(variables), encoding="utf-8")
     return file
 
 
