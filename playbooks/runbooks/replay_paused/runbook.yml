@@ -68,7 +68,7 @@ steps:
     text: >-
       If max_connections, max_worker_processes, max_wal_senders, max_prepared_transactions or max_locks_per_transaction is lower on the
       standby than on the primary, PostgreSQL itself has paused replay and would shut down now. Then raise that setting and restart the
-      standby instead. The playbook restarts it if its configuration files already have the higher value.
+      standby instead. Ansible does that restart if the configuration files already have the higher value.
     phase: recovery
     seconds: 120
     destructive: reversible
