@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import json
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -482,8 +481,7 @@ def test_a_switchover_does_not_stop_replay_for_the_higher_settings_of_its_candid
 def raise_in_inventory(lab: Lab) -> Path:
     file = lab.directory / "group_vars" / "all" / "raised.json"
     file.parent.mkdir(parents=True, exist_ok=True)
-    variables = {"postgresql_settings": {"max_worker_processes": 17}, "resilience_ha_engine": lab.engine}
-    file.write_text(json.dumps(variables), encoding="utf-8")
+    file.write_text('{"postgresql_settings": {"max_worker_processes": 17}}', encoding="utf-8")
     return file
 
 
@@ -492,18 +490,16 @@ def await_paused_standbys(lab: Lab, primary: str) -> None:
     assert eventually(lambda: all(lab.sql(one, paused) == [["t"]] for one in standbys), seconds=SECONDS)
 
 
-@pytest.mark.parametrize("fixture", ["fresh_lab", "fresh_patroni_lab"])
 def test_the_advice_restarts_standbys_after_the_primary_took_a_higher_setting_first(
-    fixture: str, request: pytest.FixtureRequest, tmp_path: Path
+    fresh_lab: Lab, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
-    lab = request.getfixturevalue(fixture)
-    primary = lab.primary
+    """Patroni restarts such standbys by itself."""
+    lab = fresh_lab
     request.addfinalizer(raise_in_inventory(lab).unlink)
     written = lab.play("configure", tmp_path, seconds=3 * SECONDS)
     assert written.rc == 0, written.said
-    patroni = f"patronictl --config-file /etc/patroni/config.yml restart --force lab {primary}"
-    lab.said(primary, f"systemctl restart {UNIT}" if fixture == "fresh_lab" else patroni)
-    await_paused_standbys(lab, primary)
+    lab.said("pg-a1", f"systemctl restart {UNIT}")
+    await_paused_standbys(lab, "pg-a1")
     follow_the_advice(lab, tmp_path)
     assert {lab.value(member, "SHOW max_worker_processes") for member in lab.members} == {"17"}
 
