@@ -12,9 +12,13 @@ __gateway_urls: "{{ __gateway_ready | map('urlsplit') }}"
 __gateway_paths: "{{ __gateway_ready | map('regex_replace', '^[^/]*//[^/?]*/?', '/') | unique }}"
 # Users of the application have a limit of their own, so that they cannot take the connections that PgBouncer needs.
 __gateway_application_connections: 1000
+# In check mode, PgBouncer may not be installed yet.
+__gateway_version: "{{ __gateway_pgbouncer.stdout | default('1.24', true) }}"
 # Whether PgBouncer looks up SCRAM secrets in PostgreSQL. Before version 1.20, it can do that only in the client's own database, whose
-# owner could forge the answer. In check mode, it may not be installed yet.
-__gateway_asks: "{{ __gateway_pgbouncer.stdout | default('1.20', true) is version('1.20', '>=') }}"
+# owner could forge the answer.
+__gateway_asks: "{{ __gateway_version is version('1.20', '>=') }}"
+# Whether PgBouncer can keep the statements that drivers prepare. Before version 1.24, it does not by default.
+__gateway_prepares: "{{ __gateway_version is version('1.21', '>=') }}"
 # Settings that PgBouncer sets for each client, so that the SET of one client does not reach others. This needs PgBouncer 1.20, as the
 # lookup does, and a setting that PostgreSQL reports.
 __gateway_tracked: >-

@@ -21,7 +21,8 @@ import local_port
 import pytest
 import tls_server
 import yaml
-from described import of_host
+from ansible.template import trust_as_template
+from described import of_host, templar
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.modules.postgresql_accounts import act
@@ -55,22 +56,31 @@ def template(name: str, tls: Path, **values: t.Any) -> str:
     return environment.from_string((ROLE / "templates" / name).read_text(encoding="utf-8")).render(given)
 
 
+def abilities(version: str) -> dict[str, t.Any]:
+    """Return what the role concludes from this version of PgBouncer."""
+    own = yaml.safe_load((ROLE / "vars/main.yml").read_text(encoding="utf-8"))
+    names = ("__gateway_version", "__gateway_asks", "__gateway_prepares", "__gateway_tracked")
+    wanted = {name: trust_as_template(own[name]) for name in names}
+    known = {**wanted, "__gateway_pgbouncer": {"stdout": version}, "resilience_postgresql_version": 17}
+    return dict(templar().copy_with_new_env(available_variables=known).template(wanted))
+
+
 class Gateway:
     """PgBouncer, with its files in the server's folder."""
 
     def __init__(self, server: tls_server.Server, port: int) -> None:
         self.server, self.port, self.folder = server, port, server.folder
         version = subprocess.run([str(POOLER), "--version"], capture_output=True, text=True, check=True).stdout
-        self.asks = [int(part) for part in version.split()[1].split(".")[:2]] >= [1, 19]
+        self.abilities = abilities(version.split()[1])
+        self.asks = self.abilities["__gateway_asks"]
         self.program: subprocess.Popen[bytes] | None = None
 
     def write(self, name: str, text: str) -> None:
         (self.folder / name).write_text(text.replace("/etc/pgbouncer/", f"{self.folder}/"), encoding="utf-8")
 
-    def configure(self, *, asks: bool) -> None:
+    def configure(self) -> None:
         words: dict[str, t.Any] = dict.fromkeys(("gateway_primary_port", "gateway_readonly_port"), self.server.port)
-        words["__gateway_tracked"] = ["default_transaction_read_only"] if self.asks else []
-        self.write("pgbouncer.ini", template("pgbouncer.ini.j2", self.folder, __gateway_asks=asks, **words))
+        self.write("pgbouncer.ini", template("pgbouncer.ini.j2", self.folder, **self.abilities, **words))
         self.write(
             "listen.ini", f"listen_addr = 127.0.0.1\nlisten_port = {self.port}\nunix_socket_dir = {self.folder}\n"
         )
@@ -201,7 +211,7 @@ def gateway(server: tls_server.Server) -> t.Iterator[Gateway]:
 
 
 def test_applications_log_in_and_the_gateway_stores_no_password(server: tls_server.Server, gateway: Gateway) -> None:
-    gateway.configure(asks=gateway.asks)
+    gateway.configure()
     users = gateway.list_users()
     assert 'in""k' not in users and "probing" not in users
     gateway.start()
@@ -218,8 +228,28 @@ def test_applications_log_in_and_the_gateway_stores_no_password(server: tls_serv
     server.sql('REVOKE resilience_clients FROM "Late"')
 
 
+@pytest.mark.parametrize(("version", "keeps"), [("1.18.0", False), ("1.22.0", True), ("1.24.1", True)])
+def test_each_pgbouncer_that_can_keep_prepared_statements_is_told_to(tmp_path: Path, version: str, keeps: bool) -> None:
+    assert ("max_prepared_statements" in template("pgbouncer.ini.j2", tmp_path, **abilities(version))) == keeps
+
+
+def test_two_drivers_prepare_statements_of_the_same_name(gateway: Gateway) -> None:
+    if not gateway.abilities["__gateway_prepares"]:
+        pytest.skip("this PgBouncer cannot keep prepared statements")
+    gateway.configure()
+    gateway.list_users()
+    gateway.start()
+    code = """
+import sys, psycopg
+for number in (1, 2):
+    client = psycopg.connect(sys.argv[1], autocommit=True)
+    assert client.execute(f"SELECT {number}", prepare=True).fetchone() == (number,)
+"""
+    subprocess.run(["/usr/bin/python3", "-Bc", code, gateway.client(APP, 'in"k')[-1]], check=True, timeout=120)
+
+
 def test_the_hold_talks_to_the_console(gateway: Gateway) -> None:
-    gateway.configure(asks=gateway.asks)
+    gateway.configure()
     gateway.list_users()
     gateway.start()
     code = f"""

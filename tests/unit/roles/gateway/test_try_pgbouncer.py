@@ -54,14 +54,9 @@ def tried(folder: Path, files: dict[str, str], **changes: str) -> subprocess.Com
     )
 
 
-def asks() -> bool:
-    """Whether this PgBouncer can use a separate database to read secrets (version 1.19 and newer)."""
-    said = subprocess.run([str(POOLER), "--version"], capture_output=True, text=True, check=True).stdout
-    return tuple(map(int, said.split()[1].split(".")[:2])) >= (1, 19)
-
-
 def test_the_roles_file_is_accepted_and_each_error_is_named(site: t.Any, folder: Path) -> None:
-    files = site.rendered("gateway", "-e", json.dumps({"__gateway_asks": asks()}))[GATE]
+    version = subprocess.run([str(POOLER), "--version"], capture_output=True, text=True, check=True).stdout.split()[1]
+    files = site.rendered("gateway", "-e", json.dumps({"__gateway_version": version}))[GATE]
     accepted = tried(folder, files)
     assert (accepted.returncode, accepted.stderr) == (0, "")
     for name, line, says in (
