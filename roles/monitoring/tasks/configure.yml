@@ -1,7 +1,8 @@
 ---
-- name: configure | Read the version of the PostgreSQL exporter
+- name: configure | Read the options of the PostgreSQL exporter
   fraiseql.resilience.shell_info:
-    cmd: prometheus-postgres-exporter --version 2>&1 | sed -n '1s/.* version \([0-9.]*\).*/\1/p'
+    # In check mode, it may not be installed yet.
+    cmd: "! command -v prometheus-postgres-exporter >/dev/null || prometheus-postgres-exporter --help 2>&1"
   register: __monitoring_exporter
   when: "'prometheus-postgres-exporter' in __monitoring_units"
 

@@ -5,11 +5,10 @@ __monitoring_is_member: "{{ 'members' in resilience_host.functions }}"
 __monitoring_gateway: "{{ resilience_layout.hosts[resilience_layout.gateway] }}"
 # Units on this host. Each one has the name of its Debian package.
 __monitoring_units: "{{ resilience_host.packages.monitoring }}"
-# Default collectors of the PostgreSQL exporter. They are switched off, because no alert uses them.
+# Default collectors of the PostgreSQL exporter. They are switched off, because no alert uses them. Their names differ between its
+# versions, and it does not start with a name that it does not know.
 __monitoring_collectors: >-
-  {{ ['database', 'bgwriter'] if __monitoring_exporter.stdout | default('1', true) is version('0.12', '<') else __monitoring_later_collectors }}
-__monitoring_later_collectors:
-  [database, locks, replication, replication_slot, roles, stat_bgwriter, stat_database, stat_user_tables, statio_user_tables, wal]
+  {{ __monitoring_exporter.stdout | default('') | regex_findall('(\w+)\s+collector\s+\(default:\s+enabled\)') }}
 # What the exporter connects to: on members, the local socket; on observers, the gateway, as the probe's role.
 __monitoring_source: "{{ __monitoring_source_of_observer if __monitoring_is_observer else __monitoring_source_of_member }}"
 __monitoring_source_of_observer: "postgresql://{{ resilience_host.logins.probe | urlencode }}:\

@@ -242,9 +242,9 @@ def monitoring(site: Site) -> None:
         "monitoring_receivers": [{"kind": "webhook", "severities": ["sev1", "sev2", "sev3"], "url": site.told.url}],
     }
     told = {host: {"resilience_address": address} for host, address in ADDRESSES.items()}
-    files = loopback.rendered(
-        site.folder / "ansible", {**variables, "__monitoring_exporter": {"stdout": "0.11"}}, **told
-    )
+    usage = subprocess.run(["prometheus-postgres-exporter", "--help"], capture_output=True, text=True, check=True)
+    exporter = {"stdout": usage.stdout + usage.stderr}
+    files = loopback.rendered(site.folder / "ansible", {**variables, "__monitoring_exporter": exporter}, **told)
     for host, texts in files.items():
         own = site.folder / host
         own.mkdir()

@@ -276,6 +276,22 @@ def test_a_password_with_special_characters_reaches_the_exporter(files: loopback
     assert "/etc/default/prometheus-postgres-exporter" not in files[loopback.REPOSITORY]
 
 
+@pytest.mark.slow
+def test_only_default_collectors_that_the_exporter_names_are_switched_off(tmp_path: Path) -> None:
+    """Version 0.15, as in Ubuntu 24.04, has no collector roles. Lines wrap at any word."""
+    usage = """
+      --[no-]collector.locks     Enable the locks collector (default: enabled).
+      --[no-]collector.postmaster
+                                 Enable the postmaster collector (default: disabled).
+      --[no-]collector.replication_slot
+                                 Enable the replication_slot collector (default:
+                                 enabled).
+    """
+    files = loopback.rendered(tmp_path, {**SITE, "__monitoring_exporter": {"stdout": usage}}, limit=loopback.MEMBER)
+    options = files[loopback.MEMBER]["/etc/default/prometheus-postgres-exporter"]
+    assert re.findall(r"--no-collector\.(\w+)", options) == ["locks", "replication_slot"]
+
+
 #: Variables, and the reason why the role refuses them.
 REFUSED = [
     ({"monitoring_receivers": [MAIL]}, "step 1 for sev1, sev2"),
