@@ -49,7 +49,8 @@ def site(cluster: str, variables: Mapping[str, t.Any], setting: Setting) -> Site
     layout, groups = variables["resilience_layout"], variables["groups"]
     response = severities.levels(setting(severities.VARIABLE))[SEV1].response_seconds
     named = [one for one in setting("monitoring_receivers") or () if "name" in one]
-    paged = [((int(one.get("step", 1)) - 1) * response, one["name"]) for one in named if SEV1 in one["severities"]]
+    urgent = [one for one in named if SEV1 in one.get("severities", severities.LEVELS)]
+    paged = [((int(one.get("step", 1)) - 1) * response, one["name"]) for one in urgent]
     public = {name.lower() for name in setting("resilience_incident_public_names") or ()}
     books, _broken = library.listing(Path(setting("resilience_runbook_directory") or catalogue.RUNBOOKS))
     return Site(

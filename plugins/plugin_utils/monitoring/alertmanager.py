@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import ipaddress
 import json
 import typing as t
 from collections.abc import Iterator, Mapping, Sequence
@@ -31,6 +32,7 @@ KINDS: t.Final = {
 }
 #: These keep an incident open until they get its end, and escalate by themselves.
 PAGERS: t.Final = ("pagerduty", "opsgenie")
+LOCAL_RELAY: t.Final = "localhost:25"
 TITLE: t.Final = (
     '{{ if eq .Status "resolved" }}Over: {{ end }}{{ .CommonLabels.severity }} {{ .CommonLabels.alertname }}'
     "{{ with .CommonAnnotations.summary }}: {{ . }}{{ end }}"
@@ -56,6 +58,12 @@ WATCHDOG: t.Final = {
     "receiver": "watchdog", "matchers": ['alertname="Watchdog"'], "group_wait": "0s", "group_interval": "1m",
     "repeat_interval": "50s",
 }  # fmt: skip
+
+
+def completed(receiver: Receiver, observer: Host) -> Receiver:
+    """The receiver with a default for each field that it leaves out."""
+    mail = {"from": f"resilience@{observer['name']}", "smarthost": LOCAL_RELAY} if receiver["kind"] == "mail" else {}
+    return {"severities": list(LEVELS), **mail, **receiver}
 
 
 def mistakes(receivers: Sequence[Receiver], watchdog_url: str, observer: Host) -> Iterator[str]:
@@ -146,11 +154,21 @@ def _entry(one: Receiver, severity: str, observer: Host) -> Config:
     if kind == "mail":
         login = optional(auth_username="user", auth_password="secret") if "user" in one else {}  # noqa: S106 - a field's name
         entry = {name: one[name] for name in ("to", "from", "smarthost")}
+        entry["require_tls"] = boolean(one.get("require_tls", not _is_local(one["smarthost"])))
         return {**entry, "send_resolved": True, "headers": {"Subject": TITLE}, "text": BODY, **login}
     if kind == "ntfy":
         url = f"{_responder(observer)}/ntfy?{urlencode({'topic': one['url'], 'person': one['name']})}"
         return {"url": url, "send_resolved": True, "http_config": {"tls_config": client(observer), **token}}
     return {"url": one["url"], "send_resolved": True, **({"http_config": token} if token else {})}
+
+
+def _is_local(smarthost: str) -> bool:
+    """Mail to this server does not leave the host, so it needs no TLS."""
+    host = smarthost.rpartition(":")[0].strip("[]")
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
 
 
 def _routes(groups: Mapping[str, Config], levels: Mapping[str, Level]) -> Iterator[Config]:

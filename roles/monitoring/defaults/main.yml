@@ -1,6 +1,6 @@
 ---
-# Receivers of alerts: a list of {kind, severities, secret}, and for some kinds url, name, channel, to, from, smarthost or user. The secret is
-# the key, token or address from the receiver. The role fails if a severity has no receiver.
+# Receivers of alerts, for example [{kind: mail, to: dba@example.org}]. README.md lists their fields. The role fails if a severity has no
+# receiver.
 monitoring_receivers: []
 # Whether new and changed receivers get a message marked TEST. The role fails if a receiver does not accept it.
 monitoring_test_messages: true

@@ -26,10 +26,9 @@ argument_specs:
             required: true
             choices: [pagerduty, opsgenie, slack, teams, mail, webhook, ntfy]
           severities:
-            description: Severities of the alerts that this receiver gets.
+            description: Severities of the alerts that this receiver gets. By default, all.
             type: list
             elements: str
-            required: true
             choices: [sev1, sev2, sev3]
           step:
             description:
@@ -66,11 +65,14 @@ argument_specs:
             description: Recipient of V(mail).
             type: str
           from:
-            description: Sender of V(mail).
+            description: Sender of V(mail). By default, V(resilience@) and the observer's name.
             type: str
           smarthost:
-            description: Host and port of the mail server.
+            description: Host and port of the mail server. By default V(localhost:25), a relay on the observer that you have set up.
             type: str
+          require_tls:
+            description: Whether mail is sent with STARTTLS. By default V(false) for a server on the observer's loopback address, else V(true).
+            type: bool
           user:
             description: User for the login to the mail server. Without it, there is no login.
             type: str

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import shutil
 import socketserver
@@ -15,7 +16,9 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from described import of_host
 
+from ansible_collections.fraiseql.resilience.plugins.filter.alertmanager_config import alertmanager_config
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError, UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.receiver_trial import reason_in, totals
 from ansible_collections.fraiseql.resilience.plugins.modules import receiver_trial
@@ -111,25 +114,62 @@ def test_a_receiver_that_cannot_be_reached_fails_the_run(site: Site) -> None:
     assert "secret" not in str(refused.value)
 
 
-class WrongPassword(socketserver.StreamRequestHandler):
-    """A mail server that refuses each login."""
+class Relay(t.NamedTuple):
+    smarthost: str
+    mails: list[bytes]
 
-    def handle(self) -> None:
-        self.wfile.write(b"220 mail\r\n")
-        for line in self.rfile:
-            answers = {b"EHLO": b"250-mail\r\n250 AUTH PLAIN\r\n", b"AUTH": b"535 wrong password\r\n"}
-            self.wfile.write(answers.get(line[:4], b"250 OK\r\n"))
+
+@pytest.fixture
+def relay() -> t.Iterator[Relay]:
+    """A stand-in for a mail server without TLS. It refuses each login, and accepts mail without one."""
+    mails: list[bytes] = []
+    answers = {b"EHLO": b"250-mail\r\n250 AUTH PLAIN\r\n", b"AUTH": b"535 wrong password\r\n", b"QUIT": b"221 bye\r\n"}
+
+    class Handler(socketserver.StreamRequestHandler):
+        def handle(self) -> None:
+            self.wfile.write(b"220 mail\r\n")
+            for line in self.rfile:
+                if line.startswith(b"DATA"):
+                    self.wfile.write(b"354 go on\r\n")
+                    mails.append(b"".join(itertools.takewhile(b".\r\n".__ne__, self.rfile)))
+                self.wfile.write(answers.get(line[:4], b"250 OK\r\n"))
+
+    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield Relay(f"127.0.0.1:{server.server_address[1]}", mails)
+        server.shutdown()
+
+
+def mail(**fields: t.Any) -> dict[str, t.Any]:
+    """The trial that the role monitoring makes of this receiver."""
+    receiver = {"kind": "mail", "to": "dba@example.org", **fields}
+    made = alertmanager_config([receiver], "http://127.0.0.1:1/", of_host("obs")["resilience_host"], {})
+    return dict(made["trials"][-1])
 
 
 @pytest.mark.slow
-def test_a_wrong_mail_password_fails_the_run(site: Site) -> None:
-    with socketserver.ThreadingTCPServer(("127.0.0.1", 0), WrongPassword) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        own = {"smarthost": f"127.0.0.1:{server.server_address[1]}", "require_tls": False, "auth_username": "alerts"}
-        config = json.dumps({**own, "auth_password": "old", "to": "dba@example.org", "from": "alerts@example.org"})
-        with pytest.raises(RefusedError, match="535 wrong password"):
-            site.run(site.webhook("mail", part="email_configs", config=config), timeout=2.0)
-        server.shutdown()
+def test_a_relay_on_the_observer_gets_mail_without_tls(site: Site, relay: Relay) -> None:
+    site.run(mail(smarthost=relay.smarthost))
+    [told] = relay.mails
+    assert b"From: resilience@obs" in told and b"To: dba@example.org" in told and b"TEST" in told
+
+
+@pytest.mark.parametrize(
+    ("fields", "required"),
+    [
+        ({}, False), ({"smarthost": "[::1]:25"}, False), ({"smarthost": "127.0.0.1:25", "require_tls": True}, True),
+        ({"smarthost": "localhost.example.org:25"}, True), ({"smarthost": "10.0.0.1:25"}, True),
+        ({"smarthost": "10.0.0.1:25", "require_tls": "no"}, False),
+    ],
+)  # fmt: skip
+def test_mail_that_leaves_the_observer_needs_tls_by_default(fields: dict[str, t.Any], required: bool) -> None:
+    assert json.loads(mail(**fields)["config"])["require_tls"] is required
+
+
+@pytest.mark.slow
+def test_a_wrong_mail_password_fails_the_run(site: Site, relay: Relay) -> None:
+    with pytest.raises(RefusedError, match="535 wrong password"):
+        site.run(mail(smarthost=relay.smarthost, user="alerts", secret="old"), timeout=2.0)
 
 
 @pytest.mark.slow
