@@ -11,7 +11,7 @@ short_description: The mistakes in the description of a cluster
 version_added: 1.0.0
 author: FraiseQL contributors (@fraiseql)
 description:
-  - Internal. Names wrong names, objectives and severities, and every function that has the wrong hosts.
+  - Internal. Names wrong names, objectives, severities and systems, and every function that has the wrong hosts.
 positional: _input, host, role
 options:
   _input:
@@ -27,6 +27,9 @@ options:
     type: str
   severities:
     description: The value of C(resilience_severities).
+    type: dict
+  facts:
+    description: The host's C(ansible_facts). With O(role), its system is not judged.
     type: dict
 """
 
@@ -46,12 +49,17 @@ _value:
 import typing as t
 
 
-def layout_problem(layout: t.Any, host: str, role: str | None = None, severities: t.Any = None) -> str:
+def layout_problem(
+    layout: t.Any, host: str, role: str | None = None, severities: t.Any = None, facts: t.Any = None
+) -> str:
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import platform_rules
     from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.preflight_rules import problems
     from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import mistakes
 
     found = [*problems(layout, host, role), *mistakes(severities or {})]
-    # A recovery also runs roles, and must go on without a value that it may not need.
+    # A recovery also runs roles. It must go on with the system that it finds, and without a value that it may not need.
+    if not role:
+        found += platform_rules.problems(host, facts or {})
     if layout["unreadable"] and not role:
         found.append(f"These variables cannot be read, or have the wrong type: {', '.join(layout['unreadable'])}")
     return ". ".join([*found, "Next: correct the inventory, then run this command again"]) if found else ""

@@ -1,12 +1,15 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Where Debian keeps PostgreSQL, and which packages each role needs. Pure."""
+"""Which systems the roles know, where these keep PostgreSQL, and which packages each role needs. Pure."""
 
 from __future__ import annotations
 
 import typing as t
-from collections.abc import Collection
+from collections.abc import Collection, Iterator, Mapping
+
+#: Each has Debian's paths and units, and all packages.
+SYSTEMS: t.Final = ("Debian 12", "Debian 13", "Ubuntu 24.04")
 
 
 class Server(t.TypedDict):
@@ -19,6 +22,19 @@ class Server(t.TypedDict):
     data: str
     bin: str
     unit: str
+
+
+def problems(host: str, facts: Mapping[str, t.Any]) -> Iterator[str]:
+    """Name a system that the roles do not know.
+
+    :param facts: Ansible's facts of the host. If they name no system, there is nothing to judge.
+    """
+    if "distribution" not in facts:
+        return
+    # Debian's point releases, such as 12.4, are the same system. Ubuntu 24.04 and 24.10 are not.
+    release = facts.get("distribution_major_version" if facts["distribution"] == "Debian" else "distribution_version")
+    if (system := f"{facts['distribution']} {release}") not in SYSTEMS:
+        yield f"{host} runs {system}. Possible: {', '.join(SYSTEMS)}"
 
 
 def server(version: int, name: str, data: str) -> Server:

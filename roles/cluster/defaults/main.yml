@@ -49,8 +49,8 @@ resilience_severities: {}
 resilience_monitoring: false
 # Whether secrets are hidden in Ansible's output. Set it to false only to debug a lab.
 resilience_secure_logging: true
-# Major version of PostgreSQL. The default is the Debian release's version, or 0 if that is unknown.
-resilience_postgresql_version: "{{ {'12': 15, '13': 17}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
+# Major version of PostgreSQL. The default is the version in the host's system, or 0 if that is unknown.
+resilience_postgresql_version: "{{ {'12': 15, '13': 17, '24': 16}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
 # Name of the Debian cluster, as in pg_lsclusters.
 resilience_postgresql_cluster_name: main
 # Data directory of PostgreSQL.

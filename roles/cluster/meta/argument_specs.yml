@@ -181,9 +181,9 @@ argument_specs:
         type: bool
         default: true
       resilience_postgresql_version:
-        description: Major version of PostgreSQL. The default is the Debian release's version, or 0 if that is unknown.
+        description: Major version of PostgreSQL. The default is the version in the host's system, or 0 if that is unknown.
         type: int
-        default: "{{ {'12': 15, '13': 17}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
+        default: "{{ {'12': 15, '13': 17, '24': 16}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
       resilience_postgresql_cluster_name:
         description: Name of the Debian cluster, as in C(pg_lsclusters).
         type: str

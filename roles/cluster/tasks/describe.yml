@@ -13,4 +13,5 @@
     kind: input
   vars:
     __resilience_problem: >-
-      {{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, __resilience_checked_role | default('cluster'), resilience_severities) }}
+      {{ resilience_layout | fraiseql.resilience.layout_problem(inventory_hostname, __resilience_checked_role | default('cluster'),
+           resilience_severities, ansible_facts) }}

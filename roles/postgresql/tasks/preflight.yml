@@ -6,7 +6,7 @@
       The version of PostgreSQL is unknown or too old: resilience_postgresql_version is {{ resilience_postgresql_version }}, on
       {{ ansible_facts['distribution'] | default('?') }} {{ ansible_facts['distribution_major_version'] | default('?') }}. Possible: 15 or
       newer
-    next_step: set resilience_postgresql_version, or let the play gather facts, with which the role detects the version on Debian 12 and 13
+    next_step: set resilience_postgresql_version, or let the play gather facts, with which the role finds the version of the host's system
     kind: input
 
 - name: preflight | Check that the inventory has the passwords of PostgreSQL's roles
