@@ -2,8 +2,6 @@
 # Purpose, examples and inputs: backup.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Check the requested type and repository of the backup
   hosts: localhost
@@ -18,14 +16,36 @@
           resilience_backup_type must be full, diff or incr, and resilience_backup_repo must be the number of a repository. Given:
           {{ resilience_backup_type | default('incr') }}, {{ resilience_backup_repo | default(1) }}
 
+- name: Find the primary if the cluster has no repository host
+  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  tasks:
+    - name: Read the cluster's state from the observer
+      fraiseql.resilience.cluster_info:
+      register: cluster
+      when: not resilience_layout.repository_host
+
+    - name: Check that the cluster has a primary
+      fraiseql.resilience.require:
+        that: cluster.primary is not none
+        message: "{{ resilience_cluster }} has no primary, so no backup can be taken"
+        next_playbook: detect
+      when: not resilience_layout.repository_host
+
+    - name: Store in a variable which host takes the backup
+      ansible.builtin.set_fact:
+        backing_up: ["{{ resilience_layout.repository_host or cluster.primary }}"]
+      delegate_to: localhost
+      delegate_facts: true
+
 - name: Take a backup of the cluster
-  hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
+  hosts: "{{ hostvars.localhost.backing_up | default([]) }}"
   gather_facts: false
   vars:
     backup_instance: "{{ resilience_backup_repo | default(1) }}-{{ resilience_backup_type | default('incr') }}"
     backup_program: /usr/local/lib/fraiseql-resilience/backup
   tasks:
-    - name: Start the backup on the repository host
+    - name: Start the backup
       ansible.builtin.command:
         argv: "{{ [backup_program, 'ask', backup_instance] + (['--check'] if ansible_check_mode else []) }}"
       register: asked

@@ -62,8 +62,6 @@
 
     - name: Take a backup on the new timeline
       ansible.builtin.include_tasks: tasks/common/take_first_backup.yml
-      vars:
-        repository: "{{ resilience_layout.repository_host }}"
 
     - name: Check that no client failed, and sign the evidence of the failback
       ansible.builtin.include_tasks: tasks/common/judge.yml

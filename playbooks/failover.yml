@@ -4,17 +4,19 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: failover
-    needed_functions: [repositories]
 
 - name: Fail over to a standby
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
+    # Ansible needs the name of a host even if it skips a task.
+    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
+    with_host: "{{ resilience_layout.repository_host | length > 0 }}"
+    repository_there: "{{ with_host and not repository_away }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"
     unprotected: /var/lib/fraiseql-resilience/unprotected
     in_lost_region: >-
-      {{ resilience_lost_region | default('', true) | string | length > 0
+      {{ with_host and resilience_lost_region | default('', true) | string | length > 0
          and resilience_layout.hosts[repository].region == resilience_lost_region | string }}
     repository_away: "{{ in_lost_region or repository_asked.unreachable | default(false) }}"
     repository_lost: "{{ repository_away or 1 not in readable }}"
@@ -31,7 +33,7 @@
            | unique | map('regex_replace', '^(.+)$', 'Repository \1 has a gap in its WAL') | list }}
     # Of two copies of the same WAL, use the longer one.
     carried: >-
-      {{ (([] if repository_away else [received]) + [ahead]) | selectattr('packed', 'defined')
+      {{ (([received] if repository_there else []) + [ahead]) | selectattr('packed', 'defined')
          | sort(attribute='ahead_bytes') | last | default({}) }}
   tasks:
     - name: Read the cluster's state from the observer
@@ -56,7 +58,7 @@
       delegate_to: "{{ repository }}"
       ignore_unreachable: true
       register: repository_asked
-      when: not in_lost_region
+      when: with_host and not in_lost_region
 
     - name: Let Patroni fail over to a standby
       ansible.builtin.include_tasks: tasks/engine_patroni/await_failover.yml
@@ -155,7 +157,7 @@
 
         - name: Copy WAL from pg_receivewal to the chosen standby
           ansible.builtin.include_tasks: tasks/failover/copy_received_wal.yml
-          when: not repository_away
+          when: repository_there
 
         - name: Copy WAL from another standby to the chosen standby
           ansible.builtin.include_tasks: tasks/failover/copy_standby_wal.yml
@@ -215,7 +217,7 @@
 
     # Also if this run did not detach it: an earlier run may have detached it before it was killed.
     - name: Connect pg_receivewal to the new primary, or report why not
-      when: cluster.engine == 'manual' and not repository_away
+      when: cluster.engine == 'manual' and repository_there
       block:
         - name: Connect pg_receivewal to the new primary
           fraiseql.resilience.received_wal:
@@ -292,7 +294,8 @@
           {{ cluster.primary }} is primary and accepts writes, but its new timeline has no backup: {{ 'no repository answers'
           if with_store else 'the only repository is lost' }}. WAL collects on {{ cluster.primary }} until its disk is full
         next_step: >-
-          start {{ repository }} again, or repair its service pgbackrest, then run this command again: it continues from here
+          {{ 'start %s again, or repair its service pgbackrest' | format(repository) if with_host else 'repair the store' }}, then run
+          this command again: it continues from here
         next_variables: {resilience_lost_region: null}
         changed: true
 

@@ -2,11 +2,9 @@
 # Purpose, examples and inputs: keys.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Check whether key escrow has the repositories' encryption keys
-  hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
+  hosts: "resilience_backups_{{ resilience_cluster | default('') }}"
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0

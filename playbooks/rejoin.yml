@@ -11,8 +11,6 @@
   tasks:
     - name: Wait until no earlier switchover pauses clients
       ansible.builtin.include_tasks: tasks/switchover/await_resume.yml
-      vars:
-        gateway: "{{ resilience_layout.gateway or inventory_hostname }}"
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:

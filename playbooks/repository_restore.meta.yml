@@ -27,12 +27,12 @@ argument_specs:
         type: str
         context: {setting: true}
       resilience_s3_address:
-        description: Address of the object store for the control node. By default `pgbackrest_s3_endpoint`.
+        description: Address of the object store for the control node. By default its `endpoint` in `pgbackrest_repositories`.
         type: str
         context: {setting: true}
       resilience_s3_ca_file:
         description: >-
-          Authority of the store's certificate, on the control node. By default `resilience_tls_ca`. Empty for a public authority.
+          Authority of the store's certificate, on the control node. By default the system's authorities.
         type: path
         context: {setting: true, bound: false}
       resilience_s3_owner_key:

@@ -38,7 +38,7 @@
         port: "{{ store.port }}"
         region: "{{ store.region }}"
         uri_style: "{{ store.uri_style }}"
-        ca_file: "{{ resilience_s3_ca_file | default(resilience_tls_ca) }}"
+        ca_file: "{{ resilience_s3_ca_file | default('') }}"
         bucket: "{{ store.bucket }}"
         path: "{{ store.path }}"
         access_key: "{{ resilience_s3_owner_key }}"

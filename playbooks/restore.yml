@@ -4,7 +4,6 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: restore
-    needed_functions: [repositories]
 
 - name: Check that the requested restore is possible
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
@@ -69,7 +68,7 @@
   vars:
     prepared: "{{ restore.members | map('extract', hostvars) }}"
     member_is_new: "{{ hostvars[restore.member].new_host }}"
-    repository: "{{ resilience_layout.repository_host }}"
+    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
   tasks:
     # If a member was unreachable, Ansible continues with the next plays in spite of any_errors_fatal.
     - name: Check that every member answers
@@ -183,7 +182,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
+    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
   tasks:
     # As above: an unreachable member was not stopped, and Ansible continues with the next plays.
     - name: Check that PostgreSQL is stopped on every member
@@ -345,7 +344,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
+    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
     repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
     store_lost: "{{ 2 in promised.left_out }}"
   tasks:

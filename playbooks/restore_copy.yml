@@ -2,8 +2,6 @@
 # Purpose, examples and inputs: restore_copy.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Start or remove a copy of the cluster
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"

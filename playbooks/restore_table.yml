@@ -2,8 +2,6 @@
 # Purpose, examples and inputs: restore_table.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Check that the tables and the time to restore are set
   hosts: localhost
@@ -37,7 +35,8 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
+    # Without a repository host, the observer is a standby if it is a member and there is one.
+    repository: "{{ resilience_layout.repository_host or (inventory_hostname if inventory_hostname in resilience_layout.members else cluster.primary) }}"
     asked_time: "{{ resilience_restore_time | default('', true) | string }}"
     asked_mistake: "{{ resilience_restore_before | lower }}"
     time: "{{ searched.time | default(asked_time) }}"

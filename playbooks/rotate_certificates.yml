@@ -15,6 +15,15 @@
     directory: &directory "{{ resilience_host.tls.directory }}"
     address: &address "{{ resilience_host.address }}"
   tasks:
+    - name: Check that the inventory names the host's new certificate
+      fraiseql.resilience.require:
+        that: resilience_tls_cert is defined or resilience_tls_ca_key is not defined
+        message: "{{ inventory_hostname }} makes its own key, and the playbook site renews its certificate"
+        next_step: >-
+          after a leak, put a new authority into resilience_tls_ca and resilience_tls_ca_key, and delete {{ directory }}/host.key on the
+          host. Then run the playbook site. Connections between the hosts fail until all have their new certificates
+        next_playbook: site
+
     - name: Check whether this collection installed a certificate
       ansible.builtin.stat:
         path: "{{ directory }}/host.crt"
@@ -116,7 +125,7 @@
 
     # Reload the services even if no file changed: a run that was killed may have written the files without a reload.
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
+      ansible.builtin.include_tasks: ../roles/tls/tasks/reload.yml
 
 - name: Install the new certificates on one host after the other
   hosts: "{{ ['resilience_certified'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -147,7 +156,7 @@
         key: "{{ directory }}/host.key"
 
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
+      ansible.builtin.include_tasks: ../roles/tls/tasks/reload.yml
 
     - name: Check which certificate each service of the host presents
       ansible.builtin.include_tasks: tasks/rotate_certificates/check_certificates.yml
@@ -182,8 +191,7 @@
       changed_when: false
       failed_when: false
       when:
-        - 2 in resilience_layout.repos
-        - pgbackrest_s3_ca_file | default(directory ~ '/ca.crt') == directory ~ '/ca.crt'
+        - bucket.ca_file | default('') == directory ~ '/ca.crt' and 'endpoint' in bucket
         - "'pgbackrest' in resilience_host.roles"
 
     - name: Check that the new authority signed the object store's certificate
@@ -194,7 +202,7 @@
           certificate that the new authority did not sign' }}, so the hosts still trust the old authority, too. Every host already has
           its new certificate
         next_step: >-
-          install a certificate of the new authority on the object store; or set pgbackrest_s3_ca_file to the authority of the object store,
+          install a certificate of the new authority on the object store; or set its ca_file in pgbackrest_repositories to its authority,
           and run the playbook site. Then run this command again
         next_variables: {}
         changed: true
@@ -215,7 +223,7 @@
       changed_when: false
 
     - name: Reload the services that use the host's certificate
-      ansible.builtin.include_tasks: tasks/rotate_certificates/reload_certificates.yml
+      ansible.builtin.include_tasks: ../roles/tls/tasks/reload.yml
 
     - name: Check that the new authority signed each service's certificate
       ansible.builtin.include_tasks: tasks/rotate_certificates/check_certificates.yml

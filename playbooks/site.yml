@@ -86,13 +86,22 @@
       when: not ansible_check_mode and __resilience_adoption.adopts | default(false)
 
 - name: Take the first backups of the cluster
-  hosts: "{{ hostvars.localhost.site_plan.pgbackrest | default([]) | reject('in', hostvars.localhost.site_members | default([])) }}"
+  hosts: "{{ hostvars.localhost.site_plan.pgbackrest | default([]) }}"
   gather_facts: false
   tasks:
+    - name: Find the primary if the cluster has no repository host
+      fraiseql.resilience.shell_info:
+        cmd: >-
+          runuser --user=postgres -- timeout 10 psql -XAtqw --dbname='dbname=postgres options=-csearch_path=pg_catalog'
+          --port={{ resilience_host.settings.resilience_postgresql_port }} --command='SELECT pg_is_in_recovery()' || true
+      register: site_recovers
+      when: not resilience_layout.repository_host
+
     - name: Create the pgBackRest stanza and take missing full backups
       ansible.builtin.include_role:
         name: fraiseql.resilience.pgbackrest
         tasks_from: stanza.yml
+      when: inventory_hostname == resilience_layout.repository_host or site_recovers.stdout | default('') == 'f'
 
 # Before Patroni logs in: it does not understand how etcd 3.5 says that authentication is off. A Patroni that still runs without a password
 # keeps its primary until it has the password (failsafe_mode). No file shows this state, so the play always runs.

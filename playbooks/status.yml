@@ -4,9 +4,8 @@
   ansible.builtin.import_playbook: plays/known_cluster.yml
 
 - name: Read the cluster's status from observers and repository hosts
-  # A cluster that this collection did not set up may have no repository hosts.
   hosts: >-
-    {{ ['resilience_observers_' ~ resilience_cluster | default(''), 'resilience_repositories_' ~ resilience_cluster | default('')]
+    {{ ['resilience_observers_' ~ resilience_cluster | default(''), 'resilience_backups_' ~ resilience_cluster | default('')]
        | select('in', groups) }}
   gather_facts: false
   ignore_unreachable: true

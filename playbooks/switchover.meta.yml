@@ -18,10 +18,6 @@ argument_specs:
       resilience_candidate_region:
         description: The region in which the new primary must be.
         type: str
-      resilience_accept_unheld:
-        description: The reason why transactions may fail. Needed with several gateways, because only one of them holds its clients.
-        type: str
-        context: {question: "Why may transactions fail?"}
       resilience_accept_lacking:
         description: The reason why the new primary may lack a library or a locale.
         type: str

@@ -10,24 +10,13 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    gateways: "{{ resilience_layout.gateways }}"
-    # The observer's probe uses this gateway.
+    gateways: "{{ gateways_holding }}"
     gateway: "{{ gateways | first }}"
     token: "{{ hostvars.localhost.resilience_evidence.opened_ns }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"
   tasks:
-    - name: Check that all clients use the same gateway
-      fraiseql.resilience.require:
-        that: gateways | length == 1 or resilience_accept_unheld | default('', true) | length > 0
-        message: >-
-          Transactions of clients that use {{ gateways | difference([gateway]) | join(', ') }} would fail during the switchover, because it
-          pauses only the clients of {{ gateway }}
-        next_step: >-
-          connect all clients through {{ gateway }}, or accept the failed transactions with -e resilience_accept_unheld=<reason>
-        next_variables: {resilience_accept_unheld: "the primary has to move"}
-
-    - name: Wait until no earlier switchover pauses clients
-      ansible.builtin.include_tasks: tasks/switchover/await_resume.yml
+    - name: Find the gateways that can hold their clients
+      ansible.builtin.include_tasks: tasks/switchover/find_gateways.yml
 
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -106,9 +95,9 @@
         - name: Record when the switchover started
           fraiseql.resilience.rto_timer:
             mark: t0
-            detail: "clients will be held at {{ gateway }}"
+            detail: "clients will be held at {{ gateways | join(', ') }}"
 
-        - name: Pause clients at the gateway while the primary moves
+        - name: Pause clients at the gateways while the primary moves
           ansible.builtin.include_tasks: tasks/switchover/hold_clients.yml
 
         - name: Wait until the primary has moved and the old primary streams
@@ -136,8 +125,7 @@
         failures_allowed: false
         required_phases: &phases "{{ ['t10'] if absent else ['t9', 't10'] }}"
         not_tested: >-
-          {{ gateways | difference([gateway]) | map('regex_replace', '^', 'Clients of gateway ')
-             | map('regex_replace', '$', ', which did not wait at the gateway') | list + plan.not_tested | default([]) }}
+          {{ gateways_lost | map('regex_replace', '^(.+)$', 'Clients of gateway \1, which is lost') + plan.not_tested | default([]) }}
 
     - name: Check that clients can write, and sign the evidence
       ansible.builtin.include_tasks: tasks/common/prove_service.yml

@@ -27,7 +27,7 @@ argument_specs:
         type: bool
         default: false
       resilience_verify_host:
-        description: Host for the temporary copy. By default the repository host.
+        description: Host for the temporary copy. By default the repository host, else a standby, else the primary.
         type: str
         context: {setting: true}
       resilience_verify_directory:

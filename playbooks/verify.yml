@@ -2,8 +2,6 @@
 # Purpose, examples and inputs: verify.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Create the evidence folder of the verification
   hosts: localhost
@@ -22,7 +20,7 @@
   vars:
     stanza: "{{ resilience_layout.stanza }}"
     level: "{{ resilience_verify_level | default('standard') }}"
-    repository: "{{ resilience_layout.repository_host }}"
+    repository: "{{ resilience_layout.repository_host or source }}"
     verifier: "{{ resilience_verify_host | default(repository) }}"
     repos: >-
       {{ [resilience_verify_repo | int] if resilience_verify_repo is defined else (resilience_layout.repos if level == 'full' else [1]) }}

@@ -89,7 +89,7 @@ JOBS: t.Final = (
     Job("availability_report", ("resilience_report_month",)),
     Job("backup_report", ("resilience_report_month",)),
     Job("configure", name="drift", variables={"resilience_configure_report": True}, check=True),
-    Job("switchover", ("resilience_candidate", "resilience_accept_unheld"), approvals=1),
+    Job("switchover", ("resilience_candidate",), approvals=1),
     Job("failover", ("resilience_candidate", "resilience_lost_primary"), approvals=1),
     Job("failover", RISKY_FAILOVER, approvals=2, name="failover that may lose data"),
     Job(
@@ -101,7 +101,7 @@ JOBS: t.Final = (
     ),
     Job("rejoin", approvals=1),
     Job("rejoin", ("resilience_accept_loss",), approvals=2, name="rejoin that may lose data"),
-    Job("failback", ("resilience_accept_unheld",), approvals=1),
+    Job("failback", approvals=1),
     Job("restore", ("resilience_restore_type", "resilience_restore_target"), approvals=2),
     Job("restore_commit", approvals=2),
     Job("configure", approvals=1),

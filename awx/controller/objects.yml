@@ -569,16 +569,6 @@ controller_templates:
           max: 1024
           default: ''
           choices: []
-        - question_name: Why may transactions fail?
-          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
-            holds its clients.
-          required: false
-          type: text
-          variable: resilience_accept_unheld
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
         - question_name: Reason to act without an approval
           question_description: The reason to act without an approval, if you are alone in an emergency. The evidence shows
             this reason.
@@ -959,16 +949,6 @@ controller_templates:
           required: true
           type: text
           variable: resilience_confirm
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
-        - question_name: Why may transactions fail?
-          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
-            holds its clients.
-          required: false
-          type: text
-          variable: resilience_accept_unheld
           min: 0
           max: 1024
           default: ''
@@ -1456,16 +1436,6 @@ controller_workflows:
           max: 1024
           default: ''
           choices: []
-        - question_name: Why may transactions fail?
-          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
-            holds its clients.
-          required: false
-          type: text
-          variable: resilience_accept_unheld
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
     simplified_workflow_nodes:
       - identifier: act
         unified_job_template: 'Resilience: switchover (without approval)'
@@ -1855,16 +1825,6 @@ controller_workflows:
           required: true
           type: text
           variable: resilience_confirm
-          min: 0
-          max: 1024
-          default: ''
-          choices: []
-        - question_name: Why may transactions fail?
-          question_description: The reason why transactions may fail. Needed with several gateways, because only one of them
-            holds its clients.
-          required: false
-          type: text
-          variable: resilience_accept_unheld
           min: 0
           max: 1024
           default: ''

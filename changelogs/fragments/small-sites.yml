@@ -1,5 +1,18 @@
 ---
+major_changes:
+  - init - a new playbook writes an inventory, secrets and a certificate authority for one, two or three hosts and a bucket.
+  - site - only the group ``members`` is required. Without their own hosts, members observe, take backups, test restores and run etcd.
+breaking_changes:
+  - pgbackrest - the list ``pgbackrest_repositories`` replaces ``pgbackrest_s3_*`` and ``pgbackrest_repo2_path``. It trusts public authorities.
+  - repository_audit, repository_restore - ``resilience_s3_ca_file`` defaults to the system's authorities.
+  - switchover - all gateways hold their clients, so ``resilience_accept_unheld`` is removed.
+  - observer - ledgers are in ``/var/lib/fraiseql-resilience-probe``. Run ``site`` before the next operation.
 minor_changes:
+  - tls - with ``resilience_tls_ca_key``, hosts make their own keys, and ``site`` issues and renews their certificates.
+  - site - ends with what the layout survives, what it does not, and which addition helps most.
+  - operations - with several observers, an operation runs on one that answers.
+  - monitoring - is set up if ``monitoring_receivers`` is set. A missing ``monitoring_watchdog_url`` is a warning of ``status``.
+  - verify - missing data checksums, and tables in use on a single member, are named limits. They no longer make the verdict unknown.
   - site - accepts Ubuntu 24.04, which is not yet tested, and refuses systems other than that and Debian 12 and 13 before the first change.
   - monitoring - a receiver without ``severities`` gets all alerts. A receiver of mail needs only ``to`` if the observer has a relay.
 bugfixes:

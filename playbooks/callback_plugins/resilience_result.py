@@ -202,7 +202,7 @@ def _judge(result: t.Any, *, failed: bool) -> None:
 
 def unreachable(hosts: list[str], observers: set[str]) -> ResilienceError:
     names = " and ".join(hosts)
-    # Without an observer, the inventory has no cluster.
+    # No operation runs without an observer.
     needed = bool(observers) and observers <= set(hosts)
     for_good = (
         functions_rules.REPLACE_OBSERVER if needed else "If a host is lost for good, remove it from the inventory first"

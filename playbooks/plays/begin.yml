@@ -4,7 +4,7 @@
 #
 # After it, plays address the hosts of the cluster orders by their function: resilience_observer_orders is one observer, and
 # resilience_observers_orders, resilience_members_orders, resilience_repositories_orders and resilience_gateways_orders are all hosts
-# of that function. A function without hosts has no group.
+# of that function. resilience_backups_orders is the repository host, or else the members. A function without hosts has no group.
 - name: Check that the operation is confirmed and approved
   hosts: localhost
   gather_facts: false

@@ -94,6 +94,7 @@ class ActionModule(ActionBase):
             for name, variable in VARIABLES.items()
         }
         settings["people"] = _people(known)
+        settings["spent_elsewhere"] = given["spent_elsewhere"]
         settings["spent"] = known.setting(spent.VARIABLE)
         signed = mode == "ssh" and not settings["break_glass"]
         settings["requester"] = _requester(settings, variables, signed=signed)
@@ -145,7 +146,7 @@ class ActionModule(ActionBase):
                 next_step="make sure that Ansible can log in to that host; in an emergency, add"
                 " -e resilience_break_glass=<reason>",
             )
-        if looked["stat"]["exists"]:
+        if looked["stat"]["exists"] or request in settings["spent_elsewhere"]:
             raise RefusedError(
                 "the approval was already used: its operation has ended, and a new operation needs a new approval",
                 given=f"resilience_approval={settings['request']}",

@@ -50,10 +50,15 @@ class ActionModule(ActionBase):
             cluster = confirm(given["cluster"], given["confirmation"], known, destructive=not self._task.check_mode)
             inventory.demand_functions(cluster, given["needed_functions"])
             self._demand_all_hosts(variables["groups"][cluster], cluster)
-            described = layout.described(variables, self._templar, cluster)
+            group = functions_rules.group_of(functions_rules.OBSERVER, cluster)
+            chosen = {group: [_observer(given["answers"])]} if given["answers"] else {}
+            described = layout.described(
+                variables | {"groups": {**variables["groups"], **chosen}}, self._templar, cluster
+            )
         except ResilienceError as error:
             return advice.failure(error, variables)
-        return {"changed": False, "cluster": cluster, "layout": described, **inventory.addressed(cluster)}
+        addressed = inventory.addressed(cluster, described["observer"])
+        return {"changed": False, "cluster": cluster, "layout": described, **addressed}
 
     def _demand_all_hosts(self, hosts: t.Iterable[str], cluster: str) -> None:
         """Require that ``--limit`` excludes no host of the cluster.
@@ -87,6 +92,10 @@ class ActionModule(ActionBase):
                 given="--limit, or another choice of hosts, excludes localhost",
                 next_variables={"--limit": None},
             )
+
+
+def _observer(answers: t.Iterable[t.Mapping[str, t.Any]]) -> str:
+    return functions_rules.first_to_observe({str(one["item"]): one.get("stdout_lines") for one in answers})
 
 
 def _demand_whole_values(asked: t.Mapping[str, t.Any]) -> None:

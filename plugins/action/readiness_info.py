@@ -36,13 +36,15 @@ class ActionModule(ActionBase):
             given["objectives"],
             datetime.now(timezone.utc),
             given["proof_days"],
-            seen(given["forecast"], "recoveries"),
+            readiness_rules.joined([one for one in given["forecasts"] if "recoveries" in one]),
             given["verification_days"],
             seen(given["writes"], "gateways"),
             given["protection"],
             given["serving"],
         )
         status = {"cluster": given["name"], **status, "monitored": given["monitored"]}
+        if given["monitored"] and not given["watchdog"]:
+            status["warnings"].append(readiness_rules.NO_WATCHDOG)
         status["evidence_problems"] = evidence.problems
         if status["next_playbook"]:
             status["next_command"] = advice.playbook_command(

@@ -53,7 +53,7 @@ def alertmanager_config(receivers: t.Any, watchdog_url: str, observer: t.Any, se
     from ansible_collections.fraiseql.resilience.plugins.plugin_utils.severities import levels
 
     receivers = [alertmanager.completed(one, observer) for one in receivers]
-    if mistakes := list(dict.fromkeys(alertmanager.mistakes(receivers, watchdog_url, observer))):
+    if mistakes := list(dict.fromkeys(alertmanager.mistakes(receivers, observer))):
         return {"mistakes": mistakes}
     return {
         "mistakes": [],

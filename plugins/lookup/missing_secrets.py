@@ -39,6 +39,9 @@ import typing as t
 from ansible.errors import AnsibleError
 from ansible.plugins.lookup import LookupBase
 
+#: In a list of repositories or receivers, these fields must not be empty.
+FIELDS: t.Final = ("key", "secret", "to", "url")
+
 
 class LookupModule(LookupBase):
     """Evaluates the variables of the task's host."""
@@ -57,4 +60,7 @@ class LookupModule(LookupBase):
             value = self._templar.template(raw)
         except AnsibleError as error:
             return str(error).strip()
+        entries = [one for one in value if isinstance(one, dict)] if isinstance(value, list) else []
+        if empty := [field for field in FIELDS if any(field in one and not one[field] for one in entries)]:
+            return f"empty: {', '.join(empty)}"
         return "" if value else "empty or not set"

@@ -24,6 +24,11 @@ author:
 extends_documentation_fragment:
   - fraiseql.resilience.attributes
 options:
+  spent_elsewhere:
+    description: SHA-256 hashes of the requests whose approvals other observers have recorded as used.
+    type: list
+    elements: str
+    default: []
   operation:
     description: The operation to approve, such as V(failover).
     type: str

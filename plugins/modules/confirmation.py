@@ -10,7 +10,7 @@ DOCUMENTATION = r"""
 module: confirmation
 short_description: Require the name and confirmation of exactly one known cluster
 description:
-  - A cluster is an inventory group with at least one member and one observer.
+  - A cluster is an inventory group with members that name it in C(resilience_cluster), or with members and observers.
   - The hosts' variables C(resilience_members_group), C(resilience_repositories_group), C(resilience_gateways_group),
     C(resilience_observers_group) and C(resilience_applications_group) name the groups by function.
   - The module fails before anything is changed if no cluster is named, or if the name is unknown. Outside check mode,
@@ -46,6 +46,11 @@ options:
     elements: str
     choices: [repositories, gateways, applications]
     default: []
+  answers:
+    description: The results of a loop that has asked each observer for its state. They decide on RV(observer).
+    type: list
+    elements: dict
+    default: []
 """
 
 EXAMPLES = r"""
@@ -74,7 +79,7 @@ cluster:
   type: str
   sample: orders
 observer:
-  description: The cluster's first observer.
+  description: The observer that the operation runs on.
   returned: if O(state=asked)
   type: str
   sample: observer-1

@@ -32,6 +32,17 @@ attributes:
       - If a hold with this O(token) is running, or has ended on a new primary, the module starts no second one.
       - With another token, each run is a new switchover.
 options:
+  state:
+    description:
+      - V(held) holds the clients, and returns the result.
+      - With several gateways, use V(started) on all but one, V(held) on that one, and then V(ended) on the others.
+    type: str
+    choices: [held, started, ended]
+    default: held
+  gateways:
+    description: Number of gateways that hold their clients together. The primary stops only when all of them do.
+    type: int
+    default: 1
   old_primary:
     description: Name of the current primary, which is to stop.
     type: str
@@ -59,7 +70,7 @@ options:
   state_file:
     description: File in which the program records its state.
     type: path
-    default: /var/lib/fraiseql-resilience/hold.json
+    default: /var/lib/fraiseql-resilience-gateway/hold.json
   program:
     description: The program that holds the clients. Role P(fraiseql.resilience.gateway#role) installs it.
     type: path
@@ -130,17 +141,21 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.hold 
     Request,
     already_done,
     as_error,
+    ended,
     hold,
     plan,
+    start,
 )
 
 ARGUMENTS = {
+    "state": {"type": "str", "choices": ["held", "started", "ended"], "default": "held"},
+    "gateways": {"type": "int", "default": 1},
     "old_primary": {"type": "str", "required": True},
     "token": {"type": "str", "required": True, "no_log": False},
     "deadline": {"type": "float", "default": 15},
     "pause_timeout": {"type": "float", "default": 2},
     "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/gateway.json"},
-    "state_file": {"type": "path", "default": "/var/lib/fraiseql-resilience/hold.json"},
+    "state_file": {"type": "path", "default": "/var/lib/fraiseql-resilience-gateway/hold.json"},
     "program": {"type": "path", "default": "/usr/local/lib/fraiseql-resilience/hold_clients.py"},
 }
 
@@ -148,21 +163,27 @@ ARGUMENTS = {
 def main() -> None:
     set_common_umask()
     module = AnsibleModule(argument_spec=ARGUMENTS, supports_check_mode=True)
-    ended: dict[str, t.Any] = {}
+    result: dict[str, t.Any] = {}
+    state = module.params["state"]
     try:
-        request = Request(**module.params)
+        request = Request(**{name: value for name, value in module.params.items() if name != "state"})
         done = already_done(request)
         if done is not None:
             module.exit_json(changed=False, **done)
         if module.check_mode:
             module.exit_json(changed=True, **plan(run, request))
-        ended = hold(run, request)
-        error = as_error(ended)
+        if state == "started":
+            # Its refusal would otherwise only show as a gateway that is never ready.
+            plan(run, request)
+            start(run, request)
+            module.exit_json(changed=True)
+        result = hold(run, request) if state == "held" else ended(run, request)
+        error = as_error(result)
         if error is not None:
             raise error
     except ResilienceError as error:
-        module.fail_json(**{**ended, **error.as_result()})
-    module.exit_json(changed=True, **ended)
+        module.fail_json(**{**result, **error.as_result()})
+    module.exit_json(changed=True, **result)
 
 
 if __name__ == "__main__":

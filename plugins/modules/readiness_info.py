@@ -62,10 +62,13 @@ options:
     description: Days for which a passed drill counts.
     type: float
     default: 30
-  forecast:
+  forecasts:
     description: >-
-      Result of M(fraiseql.resilience.recovery_forecast). If it is missing or failed, the restore tests are unknown.
-    type: dict
+      Results of M(fraiseql.resilience.recovery_forecast), from each host that runs restore tests. Without a result, the
+      restore tests are unknown.
+    type: list
+    elements: dict
+    default: []
   verification_days:
     description: Days for which a passed restore test counts.
     type: float
@@ -79,6 +82,10 @@ options:
     description: >-
       Whether alerts are sent, as in C(resilience_monitoring). This is only shown. Leave it out if it is not known.
     type: bool
+  watchdog:
+    description: Whether a service outside of the cluster pages when the monitoring is silent. If not, the status warns.
+    type: bool
+    default: true
   show:
     description: Whether to print the status on the terminal.
     type: bool
@@ -92,7 +99,7 @@ EXAMPLES = r"""
     writes: "{{ writes }}"
     cluster: "{{ cluster }}"
     window: "{{ window }}"
-    forecast: "{{ forecast }}"
+    forecasts: ["{{ forecast }}"]
     objectives: "{{ resilience_objectives }}"
   register: ready
 """

@@ -46,9 +46,9 @@ options:
     type: dict
     default: {}
   repository_host:
-    description: Whether the repository host is set up, is empty, or does not answer.
+    description: Whether the repository host is set up, is empty, or does not answer. V(none) if the cluster has none.
     type: str
-    choices: [ready, new, silent]
+    choices: [ready, new, silent, none]
     default: ready
   accept_loss:
     description: The reason why acknowledged commits may be lost.

@@ -68,8 +68,8 @@ EXAMPLES = r"""
     bucket: orders-backups
     access_key: "{{ vault_s3_owner_key }}"
     secret_key: "{{ vault_s3_owner_secret }}"
-    writer_key: "{{ pgbackrest_s3_key }}"
-    writer_secret: "{{ pgbackrest_s3_key_secret }}"
+    writer_key: "{{ pgbackrest_repositories[0].key }}"
+    writer_secret: "{{ pgbackrest_repositories[0].secret }}"
     retention_days: 30
     window: "{{ window }}"
   delegate_to: localhost

@@ -57,7 +57,7 @@ OPTIONS: t.Final = {
 }
 SECRET: t.Final = re.compile(
     r"pass(word|phrase|wd)?(s|$|_(?!file))|secret|token|credential|webhook|watchdog_url|(s3|api|access|owner|cipher)_key$"
-    r"|^application_environment$",
+    r"|ca_key$|^application_environment$|^pgbackrest_repositories$",
     re.IGNORECASE,
 )
 LOGIN_IN_ADDRESS: t.Final = re.compile(r"://[^/@\s]*:[^/@\s]+@")

@@ -130,12 +130,12 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         ],
         "gateway": [
             tls, "/etc/haproxy/haproxy.cfg", "/etc/pgbouncer/*", f"{OWN}/gateway*", f"{UNITS}/haproxy.service.d/*",
-            f"{UNITS}/pgbouncer.service.d/*", STATE,
+            f"{UNITS}/pgbouncer.service.d/*", f"{STATE}-gateway",
             *programs("hold_clients", "keep_sessions", "login_secrets", "timed_line", "try_haproxy", "try_pgbouncer"),
         ],
         "observer": [
             tls, f"{OWN}/observer.json", f"{OWN}/pg_service.conf", f"{OWN}/pgpass", f"{OWN}/probe*.pgpass",
-            f"{UNITS}/resilience-probe@.service", f"{STATE}/probe", *programs("api_probe", "probe"),
+            f"{UNITS}/resilience-probe@.service", f"{STATE}-probe", *programs("api_probe", "probe"),
         ],
         "backup": [
             f"{OWN}/backup.json", f"{OWN}/monitor*.pgpass", f"{UNITS}/resilience-backup*", f"{STATE}/backups/{stanza}",
@@ -153,7 +153,7 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         ],
         "monitoring": [
             tls, "/etc/prometheus/*", "/etc/prometheus/resilience-consoles/*", "/etc/default/prometheus*",
-            f"{UNITS}/prometheus*.service.d/*", f"{STATE}/receivers.json",
+            f"{UNITS}/prometheus*.service.d/*", f"{UNITS}/prometheus-transaction-*", f"{STATE}/receivers.json",
         ],
     }  # fmt: skip
 
@@ -165,10 +165,12 @@ def _units(layout: Layout, host: Host) -> dict[str, list[str]]:
     return {
         "etcd": ["etcd.service"],
         "postgresql": [patroni if layout["engine"] == "patroni" else host["postgresql"]["unit"]],
-        "pgbackrest": ["pgbackrest.service", *["resilience-receivewal.service"] * receives],
+        "pgbackrest": ["pgbackrest.service"] * bool(layout["repository_host"])
+        + ["resilience-receivewal.service"] * receives,
         "patroni": [patroni],
         "gateway": ["haproxy.service", "pgbouncer.service"],
         "health": ["resilience-health.socket", "resilience-health.service"],
         "responder": ["resilience-responder.service"],
-        "monitoring": [f"{package}.service" for package in host["packages"]["monitoring"]],
+        "monitoring": [f"{package}.service" for package in host["packages"]["monitoring"]]
+        + ["prometheus-transaction-exporter.service"] * ({"members", "observers"} <= {*host["functions"]}),
     }

@@ -5,10 +5,13 @@
 
 from __future__ import annotations
 
+import copy
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
+
+NAME: t.Final = "resilience_cluster"
 
 
 class Inventory:
@@ -23,7 +26,9 @@ class Inventory:
         return sorted(filter(self.is_cluster, self._groups))
 
     def is_cluster(self, name: str) -> bool:
-        return name in self._groups and functions_rules.is_cluster(name, self._called_in(name), self._groups)
+        return name in self._groups and functions_rules.is_cluster(
+            name, self._called_in(name), self._groups, self._named_by
+        )
 
     def by_function(self, cluster: str) -> dict[str, list[str]]:
         return functions_rules.by_function(self._called_in(cluster), self._groups)
@@ -31,12 +36,11 @@ class Inventory:
     def is_member(self, host: str) -> bool:
         return host in self._groups.get(self._called_by(host)["members"], ())
 
-    def addressed(self, cluster: str) -> dict[str, t.Any]:
+    def addressed(self, cluster: str, observer: str) -> dict[str, t.Any]:
         """The cluster's observer, and for each of its hosts the groups that playbooks address."""
-        hosts = self.by_function(cluster)
-        groups = functions_rules.addressed(cluster, hosts)
+        groups = functions_rules.addressed(cluster, self.by_function(cluster), observer)
         return {
-            "observer": hosts["observers"][0],
+            "observer": observer,
             "hosts": [
                 {"name": host, "groups": groups.get(host, [])} for host in {**groups, **self._called_in(cluster)}
             ],
@@ -58,6 +62,14 @@ class Inventory:
                     "Set up a new host with the playbook site first",
                     next_variables={},
                 )
+
+    def _named_by(self, host: str) -> str:
+        """The inventory's own word counts. Otherwise, ``-e resilience_cluster`` would make a cluster of any group."""
+        manager, own = copy.copy(getattr(self._variables, "_variable_manager", None)), None
+        if manager is not None:
+            manager._extra_vars = {}
+            own = manager.get_vars(host=manager._inventory.get_host(host), include_hostvars=False).get(NAME)
+        return str(self._variables[host].get(NAME) if own is None or "{" in str(own) else own)
 
     def _called_in(self, cluster: str) -> dict[str, dict[str, str]]:
         return {host: self._called_by(host) for host in self._groups[cluster]}

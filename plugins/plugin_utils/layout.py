@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import functools
 import typing as t
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from ansible.errors import AnsibleError
 from ansible.module_utils.common import validation
@@ -19,7 +19,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.inputs import 
 
 #: A default in place of these could let a recovery prove the wrong thing. Any other value only names a place.
 DECISIVE: t.Final = frozenset({
-    "pgbackrest_receiver_enabled", "pgbackrest_receiver_name", "pgbackrest_s3_endpoint", "resilience_ha_engine",
+    "pgbackrest_receiver_enabled", "pgbackrest_receiver_name", "resilience_ha_engine",
     "resilience_objectives", "resilience_password_generation", "resilience_protection", "resilience_region",
     "resilience_stanza", *functions_rules.VARIABLES.values(),
 })  # fmt: skip
@@ -66,8 +66,28 @@ class Variables:
         host = next((one for one in hosts if self.is_set(one, name)), hosts[0] if hosts else None)
         return self.of_host(host, name) if host else self.default(name)
 
+    def without_secrets(self, hosts: Sequence[str], name: str, secrets: Collection[str]) -> list[dict[str, t.Any]]:
+        """A secret is not evaluated, because its vault may be down in a disaster.
+
+        :raises InputError: the value is no list of dictionaries, or cannot be read.
+        """
+
+        def hidden(entries: t.Any) -> list[dict[str, t.Any]]:
+            return [{key: True if key in secrets else one[key] for key in one} for one in entries]
+
+        host = next((one for one in hosts if self.is_set(one, name)), None)
+        if host is None:
+            return []
+        given = self._given(host, name)
+        try:
+            # The whole list, or a whole entry, may be a template.
+            entries = [self._whole(host, one) for one in self._whole(host, given)]
+            return list(self._evaluate(host, hidden(entries)))
+        except (AnsibleError, TypeError) as error:
+            raise InputError(f"{name} of {host} cannot be read: {error}", next_step=f"correct {name}") from error
+
     def default(self, name: str) -> t.Any:
-        return self._defaults[name]
+        return self._defaults.get(name, "")
 
     def evaluated(self, host: str, name: str) -> t.Any:
         """The value as it is written, after its templates.
@@ -85,6 +105,9 @@ class Variables:
             return value
         variables = {**self._defaults, **self._inventory(host), **self._of_play}
         return self._templar.copy_with_new_env(available_variables=variables).template(value)
+
+    def _whole(self, host: str, value: t.Any) -> t.Any:
+        return value if isinstance(value, (list, dict)) else self._evaluate(host, value)
 
     def _typed(self, name: str, value: t.Any) -> t.Any:
         return "" if value is None else CONVERSIONS.get(self._options[name]["type"], str)(value)

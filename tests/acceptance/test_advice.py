@@ -49,9 +49,9 @@ HELD = person(
     "observer",
     f"""systemctl stop {PROBE}
     until systemctl is-active --quiet {PROBE}; do sleep 0.05; done
-    echo '{{"token": "another", "state": "holding"}}' >/var/lib/fraiseql-resilience/hold.json
+    echo '{{"token": "another", "state": "holding"}}' >/var/lib/fraiseql-resilience-gateway/hold.json
     systemd-run --quiet --collect --unit=resilience-hold sleep 60""",
-    "systemctl stop resilience-hold; rm -f /var/lib/fraiseql-resilience/hold.json",
+    "systemctl stop resilience-hold; rm -f /var/lib/fraiseql-resilience-gateway/hold.json",
 )
 ARMED = "grep -q 'state\": \"armed' /var/lib/fraiseql-resilience/promotion.json"
 PROMOTION = "resilience-promotion.service"
@@ -328,7 +328,7 @@ CASES = (
         stopped("primary", "near"), name="region_lost", at_home=True, asks=(
             play(FAILOVER, lost_region="$region"),
             # The cluster seems to have no second repository.
-            play(FAILOVER, **LOST, **NO_AGENT, pgbackrest_s3_endpoint="", around=ssh_refused("primary", "near")),
+            play(FAILOVER, **LOST, **NO_AGENT, pgbackrest_repositories=[], around=ssh_refused("primary", "near")),
         ),
     ),
     # The case standby_frozen restored the cluster to a time before the first backup of repository 2.

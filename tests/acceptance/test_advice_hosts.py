@@ -61,7 +61,7 @@ def receiver_detached(scene: Scene) -> t.Iterator[None]:
 @contextlib.contextmanager
 def ledger_lost(scene: Scene) -> t.Iterator[None]:
     follow(scene, command(scene, module("observer", "", "recovery_probe", state="started")))
-    scene.said("observer", "rm /var/lib/fraiseql-resilience/probe/probe/ledgers/*.jsonl")
+    scene.said("observer", "rm /var/lib/fraiseql-resilience-probe/probe/ledgers/*.jsonl")
     yield
 
 

@@ -28,12 +28,12 @@ def writer(scene: Scene) -> t.Callable[[], object]:
         return str(scene.lab.variable(scene.repository, name))
 
     client = boto3.client(
-        "s3", endpoint_url=f"https://{variable('resilience_s3_address')}:{variable('pgbackrest_s3_port')}",
-        region_name=variable("pgbackrest_s3_region"), verify=variable("resilience_tls_ca"),
+        "s3", endpoint_url=f"https://{variable('resilience_s3_address')}:{variable('lab_s3_port')}",
+        region_name=variable("lab_s3_region"), verify=variable("resilience_tls_ca"),
         aws_access_key_id=scene.lab.secrets["lab_s3_key"],
         aws_secret_access_key=scene.lab.secrets["lab_s3_key_secret"],
     )  # fmt: skip
-    bucket = variable("pgbackrest_s3_bucket")
+    bucket = variable("lab_s3_bucket")
     # So many that an attacker overwrites the first ones while the last ones are restored.
     keys = [f"{scene.path}/advice-{number}" for number in range(40)]
     return lambda: [client.put_object(Bucket=bucket, Key=key, Body=uuid.uuid4().bytes) for key in keys]
@@ -79,9 +79,9 @@ def read_only(scene: Scene) -> t.Iterator[None]:
         outside(scene, "store-b", "mount", "umount", "--lazy", folder)
 
 
-RESTORED = {"repository_before": "$moment", "pgbackrest_repo2_path": "/$path"}
+RESTORED = {"repository_before": "$moment", "lab_s3_folder": "/$path"}
 WRITER_IS_OWNER = in_inventory(
-    pgbackrest_s3_key="{{ resilience_s3_owner_key }}", pgbackrest_s3_key_secret="{{ resilience_s3_owner_secret }}"
+    lab_s3_key="{{ resilience_s3_owner_key }}", lab_s3_key_secret="{{ resilience_s3_owner_secret }}"
 )
 
 CASES = (

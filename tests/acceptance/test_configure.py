@@ -226,7 +226,7 @@ def test_site_changes_a_running_cluster_with_the_same_steps(lab: Lab, tmp_path: 
         return lab.play("site", tmp_path, "-e", json.dumps(variables), **given)
 
     before = configurations(lab)
-    played = site(pgbackrest_s3_bucket="nothing")
+    played = site(lab_s3_bucket="nothing")
     assert played.rc != 0
     assert "the new configuration is undone" in played.said.lower(), played.said[-3000:]
     assert configurations(lab) == before

@@ -73,13 +73,13 @@
 
 # --- undone: WAL would no longer reach the repositories ---------------------------------------------------------------
 - {name: wrong_repository_port, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_port: 8433}}
-- {name: wrong_store_port, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_port: 8334}}
-- {name: wrong_store_secret, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_key_secret: not the secret}}
-- {name: wrong_store_key, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_key: nobody}}
-- {name: wrong_store_region, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_region: nowhere}}
-- {name: wrong_bucket, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_bucket: nothing}}
-- {name: wrong_store_folder, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_repo2_path: /nothing}}
-- {name: wrong_store_name, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_s3_uri_style: host}}
+- {name: wrong_store_port, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_port: 8334}}
+- {name: wrong_store_secret, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_key_secret: not the secret}}
+- {name: wrong_store_key, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_key: nobody}}
+- {name: wrong_store_region, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_region: nowhere}}
+- {name: wrong_bucket, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_bucket: nothing}}
+- {name: wrong_store_folder, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_folder: /nothing}}
+- {name: wrong_store_name, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_uri_style: host}}
 - {name: wrong_passphrase, ends: undone, says: pgBackRest cannot use its repositories,
    set: {resilience_cipher_passphrase: not the passphrase of these repositories}}
 - {name: no_archiving_process, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_process_max: 0}}

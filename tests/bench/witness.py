@@ -30,8 +30,12 @@ class Attempt(t.NamedTuple):
 class Witness:
     """A writer that runs until the block ends."""
 
-    def __init__(self, lab: Lab, dsn: str, *, interval: float = 0.01, patience: float = 1.0) -> None:
-        self.argv = [*ssh(lab, "observer"), f"python3 - '{dsn}' {LONGEST} {interval} {patience}"]
+    def __init__(
+        self, lab: Lab, dsn: str, *, interval: float = 0.01, patience: float = 1.0, origin: str = "observer",
+        table: str = "witness",
+    ) -> None:  # fmt: skip
+        self.argv = [*ssh(lab, origin), f"python3 - '{dsn}' {LONGEST} {interval} {patience} {table}"]
+        self.table = table
         self.attempts: list[Attempt] = []
 
     def __enter__(self) -> Witness:

@@ -22,6 +22,7 @@ GROUPS = {
     "members": ["a1", "a2", "b1"], "repositories": ["repo"], "gateways": ["obs"], "observers": ["obs"],
     "etcd": ["b1", "repo", "obs"],
 }  # fmt: skip
+STORES = [{"type": "s3", "endpoint": "store", "bucket": "backups", "key": "writer", "secret": "secret"}]
 REGIONS = {"a1": "a", "a2": "a", "repo": "a", "b1": "b"}
 
 

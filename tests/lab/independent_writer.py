@@ -7,7 +7,7 @@
 The program shares no code with the probe, so `make bench` can compare both RTOs. It uses one non-blocking connection.
 An attempt without an answer within PATIENCE seconds has failed, and the next one opens a new connection.
 
-    independent_writer.py DSN SECONDS [INTERVAL [PATIENCE]]
+    independent_writer.py DSN SECONDS [INTERVAL [PATIENCE [TABLE]]]
 
 DSN is a libpq connection string. The user must be able to create a table in the schema `resilience`. Each attempt
 prints one line: when it ended (CLOCK_MONOTONIC, seconds), `acked` or `failed`, and the number of its row. The program
@@ -24,7 +24,8 @@ import psycopg2
 
 
 class Writer:
-    def __init__(self, dsn: str, patience: float) -> None:
+    def __init__(self, dsn: str, patience: float, table: str) -> None:
+        self.table = table
         self.dsn = dsn
         self.patience = patience
         self.connection: psycopg2.extensions.connection | None = None
@@ -60,8 +61,8 @@ class Writer:
         """Create the table again. Retries, because this can take longer than PATIENCE on a busy host."""
         end = time.monotonic() + seconds
         while not (
-            self.attempt("DROP TABLE IF EXISTS resilience.witness")
-            and self.attempt("CREATE TABLE resilience.witness (number int)")
+            self.attempt(f"DROP TABLE IF EXISTS {self.table}")
+            and self.attempt(f"CREATE TABLE {self.table} (number int)")
         ):
             if time.monotonic() > end:
                 return False
@@ -72,15 +73,15 @@ class Writer:
         end, number = time.monotonic() + seconds, 0
         while (begin := time.monotonic()) < end:
             number += 1
-            acked = self.attempt(f"INSERT INTO resilience.witness VALUES ({number})")
+            acked = self.attempt(f"INSERT INTO {self.table} VALUES ({number})")
             print(f"{time.monotonic():.6f} {'acked' if acked else 'failed'} {number}", flush=True)
             time.sleep(max(0.0, begin + interval - time.monotonic()))
 
 
-def main(dsn: str, seconds: str, interval: str = "0.01", patience: str = "1") -> int:
-    writer = Writer(dsn, float(patience))
+def main(dsn: str, seconds: str, interval: str = "0.01", patience: str = "1", table: str = "witness") -> int:
+    writer = Writer(dsn, float(patience), f"resilience.{table}")
     if not writer.make_table():
-        print("the table resilience.witness cannot be made", file=sys.stderr)
+        print(f"the table {writer.table} cannot be made", file=sys.stderr)
         return 1
     try:
         writer.write(float(seconds), float(interval))

@@ -13,7 +13,7 @@ import pytest
 from lab_hosts import Lab, eventually
 
 MARKER = "/var/lib/fraiseql-resilience/fenced"
-HOLD = "/var/lib/fraiseql-resilience/hold.json"
+HOLD = "/var/lib/fraiseql-resilience-gateway/hold.json"
 #: Must be longer than the test: if the listener ends before it is stopped, the test fails.
 LISTENER_SECONDS = 60
 #: Takes the place of the program that demotes the primary, but stops nothing.

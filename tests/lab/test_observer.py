@@ -11,7 +11,7 @@ import uuid
 
 from lab_hosts import Lab
 
-PROBE = "/var/lib/fraiseql-resilience/probe"
+PROBE = "/var/lib/fraiseql-resilience-probe"
 UNIT = "resilience-probe@lab-test.service"
 
 

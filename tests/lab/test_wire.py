@@ -122,7 +122,7 @@ def test_all_traffic_except_health_and_ssh_is_tls(wire: Wire) -> None:
 
 @pytest.mark.parametrize("port", [POSTGRES, BOUNCER, PGBACKREST, "store"])
 def test_the_capture_has_a_tls_handshake_for_each_service(lab: Lab, wire: Wire, port: int | str) -> None:
-    number = int(lab.variable(lab.primary, "pgbackrest_s3_port")) if port == "store" else int(port)
+    number = int(lab.variable(lab.primary, "lab_s3_port")) if port == "store" else int(port)
     flows = wire.of(number)
     assert sum(flow["records"] for flow in flows) > 0
     assert any(flow["whole"] and flow["handshake"] for flow in flows), "no connection was seen from its begin"

@@ -433,10 +433,12 @@ def opened(path: Path) -> t.Iterator[dict[str, t.Any]]:
 @pytest.mark.parametrize("name", sorted(DESTRUCTIVE))
 def test_destructive_playbooks_first_check_confirmation_and_approvals(name: str) -> None:
     around = {"hosts", "block", *TAKES_IN}
-    # Read no more than the first two, because a file may include itself.
+    # Read only the first ones, because a file may include itself.
     acts = (item for item in opened(TOP / "playbooks" / f"{name}.yml") if not around & set(item))
     assert f"{COLLECTION}.confirmation" in next(acts)
-    assert f"{COLLECTION}.approval" in next(acts)
+    # The observer checks an approval, so it is chosen first.
+    reading = {f"{COLLECTION}.shell_info", f"{COLLECTION}.confirmation"}
+    assert f"{COLLECTION}.approval" in next(item for item in acts if reading.isdisjoint(item))
 
 
 def named_by(part: t.Any) -> t.Iterator[str]:
@@ -465,7 +467,7 @@ def test_no_play_names_a_group_that_may_be_missing(tmp_path: Path, monkeypatch: 
     """Ansible warns of a pattern without a match. Gateways are optional, and plays make other groups at run time."""
     monkeypatch.setattr(constants, "HOST_PATTERN_MISMATCH", "error")
     hosts = tmp_path / "inventory.yml"
-    functions = ("members", "observers", "repositories")
+    functions = ("members", "observers", "repositories", functions_rules.BACKUPS)
     names = [*functions, *(functions_rules.group_of(name, "all") for name in (*functions, functions_rules.OBSERVER))]
     groups = {name: {"hosts": {name: {}}} for name in names}
     hosts.write_text(yaml.safe_dump(groups), encoding="utf-8")

@@ -14,6 +14,7 @@
       - >-
         --dbname=host={{ known.gateway.host }} port={{ known.gateway.port }} dbname={{ known.gateway.database }}
         user={{ known.probe_user }} passfile={{ known.pgpass }} sslmode={{ known.gateway.sslmode }} sslrootcert={{ known.ca }}
+        target_session_attrs={{ known.gateway.sessions | default('any') }}
       - "--command={{ statement }}"
   register: drill_table
   changed_when: true

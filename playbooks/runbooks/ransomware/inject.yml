@@ -51,7 +51,7 @@
       vars:
         lab_stanza: "{{ stanza }}"
         lab_repository_host: "{{ repository }}"
-        lab_writer: {key: "{{ pgbackrest_s3_key }}", secret: "{{ pgbackrest_s3_key_secret }}"}
+        lab_writer: "{{ pgbackrest_repositories | last }}"
 
     - name: Let the probe clients write for some seconds
       ansible.builtin.wait_for:

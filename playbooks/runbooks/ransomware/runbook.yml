@@ -91,7 +91,7 @@ steps:
     title: Revoke the stolen key at the object store
     text: >-
       Ask the object store's owner. Until then, recovered backups can be destroyed again. Get a new key with the same
-      rights, and store it in the vault (pgbackrest_s3_key, pgbackrest_s3_key_secret). By hand, also write it to repo2-s3-key and
+      rights, and store it in the vault (key and secret in pgbackrest_repositories). By hand, also write it to repo2-s3-key and
       repo2-s3-key-secret in /etc/pgbackrest.conf on the repository host and on every member.
     phase: mitigation
     seconds: 1800

@@ -72,7 +72,7 @@ steps:
     title: Replace the object store's key
     text: >-
       Ask the object store's owner to revoke the key and to create a new one. Store it in the vault
-      (pgbackrest_s3_key, pgbackrest_s3_key_secret). Data that were already read stay exposed.
+      (key and secret in pgbackrest_repositories). Data that were already read stay exposed.
     phase: mitigation
     seconds: 1800
     destructive: none

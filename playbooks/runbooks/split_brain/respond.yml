@@ -8,7 +8,6 @@
 #   ansible-playbook fraiseql.resilience.runbooks.split_brain.respond -e resilience_cluster=orders --check      # the plan
 #   ansible-playbook fraiseql.resilience.runbooks.split_brain.respond -e resilience_cluster=orders -e resilience_confirm=orders
 #   … -e resilience_lost_primary=pg-b1      fence this primary, if the playbook cannot decide
-#   … -e resilience_accept_unheld='readers alone'      why clients of other gateways may see errors
 - name: Check that the runbook is confirmed and approved
   ansible.builtin.import_playbook: ../../plays/begin.yml
   vars:
@@ -37,8 +36,6 @@
     unproven: "{{ primaries | length > 1 and not given_up and alone | length > 0 }}"
     replaced: "{{ split.primary == given_up and (history_problem | default({})).replaced | default(false) }}"
     fenced: "{{ giving_way if primaries | length > 1 or replaced else [] }}"
-    unheld: >-
-      {{ resilience_layout.gateways[1:] }}
   tasks:
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
@@ -75,8 +72,7 @@
           {{ given_up ~ ' would be fenced, and the member with the newest history would become primary again' if replaced
              else staying | join ~ ' would stay, and ' ~ giving_way | map(attribute='name') | join(' and ') ~ ' would be fenced and follow it'
              if primaries | length > 1 else primaries | map(attribute='name') | join | default('no member', true)
-             ~ ' accepts writes; no member would be fenced, and members that do not follow the primary would rejoin' }}{{
-          '; if the primary must move, clients of ' ~ unheld | join(', ') ~ ' may see errors (resilience_accept_unheld)' if unheld else '' }}
+             ~ ' accepts writes; no member would be fenced, and members that do not follow the primary would rejoin' }}
       when: ansible_check_mode
 
     - name: End the runbook here in check mode

@@ -150,9 +150,9 @@ steps:
       Afterwards another member is primary; step 8 and the playbook status show which. The move is needed because the member that gave way
       has archived the newest timeline: a restore by hand would follow it, and so would a standby that starts while no primary answers. The
       move begins a newer timeline, and clients wait for some seconds meanwhile. Then the member that gave way is rewound, and rows that it
-      alone has are kept. If no other standby can confirm commits, the run stops and says what is possible. With several gateways only
-      clients of the first one wait; the run asks for the reason why transactions of the others may fail (resilience_accept_unheld). By
-      hand, the first two blocks prepare both members for five minutes. The third one holds the clients and moves the primary. The old
+      alone has are kept. If no other standby can confirm commits, the run stops and says what is possible. By hand, only
+      the clients of one gateway wait. The first two blocks prepare both members for five minutes. The third one holds the clients and
+      moves the primary. The old
       primary might fail to start before the archive has the newer timeline. If a block fails, stop. If the old primary still accepts writes,
       run sudo systemctl stop resilience-promotion on the standby. Otherwise, the standby promotes itself if the old primary stops or
       restarts within ten minutes.

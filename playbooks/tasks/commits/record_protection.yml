@@ -15,9 +15,13 @@
     never_waits: >-
       {{ cluster.members | selectattr('name', '==', cluster.primary) | rejectattr('synchronous_standby_names') | rejectattr('unconfirmed')
          if cluster.engine == 'manual' else [] }}
+    # Clients may be waiting, so do not try a member that is known to be lost.
+    lost_hosts: >-
+      {{ cluster.members | selectattr('standing', '==', 'unseen') | rejectattr('ssh_answers') | map(attribute='name')
+         | difference([inventory_hostname]) }}
     removed: {state: absent}
   delegate_to: "{{ item }}"
-  loop: "{{ observers }}"
+  loop: "{{ observers | reject('in', lost_hosts) }}"
   ignore_unreachable: "{{ item != inventory_hostname }}"
   register: commits_record
   # A full disk must not stop a recovery here, unless the run itself has let a member commit alone.

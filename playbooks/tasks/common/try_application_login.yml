@@ -33,7 +33,7 @@
     label: "{{ place.name }}"
   vars:
     knows: "{{ observer_knows.content | b64decode | from_json }}"
-    # The observer only knows the login that its probe uses.
+    # The probe takes the first gateway that answers.
     other_gateways: >-
       {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.gateways, name='gateway {name}', address='address', port='gateway_port')
          | rejectattr('address', '==', knows.gateway.host) }}

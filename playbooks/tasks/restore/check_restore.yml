@@ -3,7 +3,9 @@
 # announced. Registers: window, promised.
 - name: restore | check_restore | Store in a variable whether the repository host can be used
   ansible.builtin.set_fact:
-    repository_host: "{{ 'silent' if restore.without_repository or host.setup_marks.rc is not defined else 'new' if host.new_host else 'ready' }}"
+    repository_host: >-
+      {{ 'none' if not resilience_layout.repository_host
+         else 'silent' if restore.without_repository or host.setup_marks.rc is not defined else 'new' if host.new_host else 'ready' }}
   vars:
     host: "{{ hostvars[repository] }}"
 

@@ -2,7 +2,7 @@
 # Included on the observer before the data are restored. Needs: restore, window, repository, repository_host.
 # Registers: received, delivered.
 - name: restore | restore_received_wal | Let recovery replay WAL that only pg_receivewal has
-  when: restore.type == 'default' and repository_host != 'silent'
+  when: restore.type == 'default' and repository_host in ['ready', 'new']
   block:
     - name: restore | restore_received_wal | Fetch missing WAL for the restored member from pg_receivewal
       ansible.builtin.include_tasks: ../failover/copy_received_wal.yml
@@ -28,4 +28,4 @@
   fraiseql.resilience.received_wal:
     state: set_aside
   delegate_to: "{{ repository }}"
-  when: repository_host != 'silent'
+  when: repository_host in ['ready', 'new']

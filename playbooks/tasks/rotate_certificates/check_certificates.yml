@@ -16,7 +16,9 @@
       pgbackrest: {port: "{{ resilience_host.settings.pgbackrest_port }}", protocol: tls}
       gateway: {port: "{{ resilience_host.settings.gateway_port }}", protocol: postgres}
       etcd: {port: "{{ resilience_host.settings.etcd_client_port }}", protocol: tls}
-    not_ours: "{{ ['patroni', 'etcd'] if resilience_host.settings.resilience_patroni_config else [] }}"
+    not_ours: >-
+      {{ (['patroni', 'etcd'] if resilience_host.settings.resilience_patroni_config else [])
+         + ([] if resilience_layout.repository_host else ['pgbackrest']) }}
   register: shown
   until: shown.verdict | default('unknown') == 'passed'
   retries: "{{ looks_again | default(10) }}"

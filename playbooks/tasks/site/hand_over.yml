@@ -24,7 +24,7 @@
     tasks_from: stanza.yml
   vars:
     __resilience_unarchived: true
-  when: inventory_hostname in resilience_layout.repository_hosts
+  when: inventory_hostname == (resilience_layout.repository_host or __resilience_adoption.primary)
 
 - name: site | hand_over | Archive WAL with the collection's archive_command
   ansible.builtin.include_role:

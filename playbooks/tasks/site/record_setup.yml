@@ -48,8 +48,8 @@
 - name: site | record_setup | Warn that no person is paged
   ansible.builtin.debug:
     msg: >-
-      No person is paged when {{ resilience_cluster }} fails or a backup does not pass, because resilience_monitoring is false.
-      Next: set resilience_monitoring and monitoring_receivers in the inventory, and run the playbook site again.
+      No person is paged when {{ resilience_cluster }} fails or a backup does not pass, because it has no monitoring.
+      Next: set monitoring_receivers in the inventory, and run the playbook site again.
   register: result_lines
   when: inventory_hostname == __resilience_speaker and not resilience_layout.monitoring
 
@@ -75,8 +75,8 @@
   register: result_lines
   when: inventory_hostname == __resilience_speaker and missing | length > 0
 
-- name: site | record_setup | Show the address of the gateway
+- name: site | record_setup | Show where applications connect, and what the layout survives
   ansible.builtin.debug:
-    msg: "Applications connect to {{ resilience_cluster }} with: host={{ resilience_host.address }} port={{ resilience_host.settings.gateway_port }}"
+    msg: "{{ resilience_layout | fraiseql.resilience.layout_outlook }}"
   register: result_lines
-  when: inventory_hostname in resilience_layout.gateways and not ansible_check_mode
+  when: inventory_hostname == __resilience_speaker and not ansible_check_mode

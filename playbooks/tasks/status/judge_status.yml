@@ -9,16 +9,17 @@
     observer: >-
       {{ ((looked | rejectattr('status_read.cluster.primary', 'none') + looked)
           | map(attribute='inventory_hostname') + observers) | first }}
-    repository: "{{ resilience_layout.repository_host }}"
+    stored: "{{ resilience_layout.backup_hosts | map('extract', hostvars) | map(attribute='status_read', default={}) }}"
   fraiseql.resilience.readiness_info:
     name: "{{ resilience_cluster }}"
     writes: "{{ hostvars[observer].status_read.writes | default(omit) }}"
     monitored: "{{ resilience_layout.monitoring }}"
+    watchdog: "{{ resilience_layout.watchdog }}"
     protection: "{{ resilience_layout.hosts[resilience_layout.members[0]].settings.resilience_protection }}"
     cluster: "{{ hostvars[observer].status_read.cluster | default(omit) }}"
     serving: "{{ serving.results | default(omit) }}"
-    window: "{{ (hostvars[repository] | default({})).status_read.window | default(omit) }}"
-    forecast: "{{ (hostvars[repository] | default({})).status_read.forecast | default(omit) }}"
+    window: "{{ stored | selectattr('window', 'defined') | map(attribute='window') | first | default(omit) }}"
+    forecasts: "{{ stored | selectattr('forecast', 'defined') | map(attribute='forecast') }}"
     objectives: "{{ resilience_layout.objectives }}"
     directory: "{{ hostvars.localhost.resilience_evidence_directory | default(resilience_evidence_directory) | default('evidence') }}"
     verification_days: "{{ hostvars[observer].resilience_verification_days | default(omit) }}"

@@ -4,7 +4,7 @@
 - name: status | read_status | Read the cluster's status, or report why the host cannot
   vars:
     observes: "{{ inventory_hostname in resilience_layout.observers }}"
-    stores: "{{ inventory_hostname in resilience_layout.repository_hosts }}"
+    stores: "{{ inventory_hostname in resilience_layout.backup_hosts }}"
     gateways: "{{ resilience_layout.gateways if observes else [] }}"
     known_gateways: "{{ resilience_layout | fraiseql.resilience.of_hosts(gateways, name='name', host='address', port='gateway_port', agent='agent') }}"
   block:

@@ -124,10 +124,13 @@ def copy_name(stanza: str) -> str:
 
 
 def put_copy(client: Client, repo: int, content: str) -> None:
-    """Store the catalogue in a repository, in plain text, and read it back.
+    """Store the catalogue in a repository, in plain text, and read it back. Some stores only get it encrypted.
 
     :raises ResilienceError: the copy is missing, or differs.
     """
+    if not own_files.takes_plain(client, repo):
+        own_files.put(client, repo, "catalogue.jsonl", content)
+        return
     path = copy_name(client.stanza)
     own_files.put_plain(client, repo, path, content)
     if client.call(f"--repo={repo}", "--raw", "repo-get", path).stdout != content:

@@ -34,6 +34,8 @@ Line = t.Mapping[str, t.Any]
 COMPARED, ENOUGH = 15, 3
 #: Name of the size check while there is no trend. It is unknown then, and does not change the backup's verdict.
 NO_TREND = "backup: size has a trend"
+#: Name of the check that states this limit.
+NO_CHECKSUMS = "backup: pages without checksums"
 #: Seconds between the end of a backup and its catalogue line that do not mean a clock problem.
 SAME_MOMENT = 60
 #: Order of backup types, from small to large.
@@ -89,8 +91,8 @@ def judge(facts: Facts, trend: Trend) -> list[Check]:
 
 
 def verdict_of(checks: t.Sequence[Check]) -> Verdict:
-    """Return the verdict of a backup. A missing trend does not change it."""
-    return worst(check for check in checks if check.name != NO_TREND)
+    """Return the verdict of a backup. A missing trend, and a cluster without checksums, do not change it."""
+    return worst(check for check in checks if check.name not in (NO_TREND, NO_CHECKSUMS))
 
 
 def _check(name: str, well: bool, reason: str) -> Check:
@@ -113,7 +115,7 @@ def _pages(facts: Facts) -> Check:
         return Check(name, Verdict.FAILED, reason)
     looked = facts.manifest.values.get("option-checksum-page") if facts.manifest is not None else None
     if looked is False:
-        return Check(name, Verdict.UNKNOWN, "the cluster has no data checksums, so no page was checked")
+        return Check(NO_CHECKSUMS, Verdict.UNKNOWN, "the cluster has no data checksums, so no page was checked")
     if error is None or looked is None:
         return Check(name, Verdict.UNKNOWN, facts.unread or "pgBackRest does not report page checksums")
     return Check(name, Verdict.PASSED, "every copied page has the right checksum")

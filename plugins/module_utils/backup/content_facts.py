@@ -35,6 +35,7 @@ BEGIN_SECONDS = 10.0
 WAITED_FOR_SECONDS = 2.0
 POLL_SECONDS = 0.05
 CONFLICT = "conflict with recovery"
+WRITTEN = "it was written to while it was read"
 ALTERED = "it was rewritten or altered while it was read"
 #: PostgreSQL's errors for a table or a column that was dropped or renamed after the snapshot.
 GONE = re.compile(r'ERROR: +(relation|column|schema) ".*" does not exist')
@@ -208,7 +209,8 @@ def unmoved(before: Content, after: Content) -> Content:
             if other["relations"].get(relation) == facts:
                 found.databases[name]["relations"][relation] = facts
             else:
-                found.unseen[f"{name}: {relation}"] = "it was written to while it was read"
+                lasts = facts is not None and relation in other["relations"]
+                found.unseen[f"{name}: {relation}"] = WRITTEN if lasts else ALTERED
         for kind in ("extensions", "large_objects", "counts"):
             if other[kind] != one[kind]:
                 found.unseen[f"{name}: {kind}"] = "it changed while it was read"

@@ -50,7 +50,10 @@ def take(
         _await(server, checked_lsn(after_lsn), limits.timeout)
     now = datetime.now(timezone.utc)
     lsn, found = _of_standby(server, limits) if standby else content_facts.of_primary(server, limits)
+    # Only a standby can be read at one LSN while clients write. A layout without one states that limit.
+    is_alone = not standby and len(member.get("peers", ())) == 1
     return {
+        "in_use": sorted(name for name, why in found.unseen.items() if is_alone and why == content_facts.WRITTEN),
         "schema": content_facts.SCHEMA,
         "utc": f"{now:%Y-%m-%dT%H:%M:%SZ}",
         "stanza": member["stanza"],

@@ -26,7 +26,7 @@ def compare(expected: Facts, found: Facts, *, thorough: bool = False) -> list[Ch
 
     :param thorough: relations whose rows were only counted are unknown.
     """
-    unseen = expected["unseen"]
+    unseen, in_use = expected["unseen"], expected.get("in_use", [])
     lacking = found.get("lacking", {})
     expected, found = (_seen(side, {**unseen, **lacking}) for side in (expected, found))
     relations = _relations(expected, found)
@@ -40,7 +40,8 @@ def compare(expected: Facts, found: Facts, *, thorough: bool = False) -> list[Ch
         _same("content: extensions", _by_database(expected, "extensions"), _by_database(found, "extensions")),
         *([] if "cluster" in unseen else _of_cluster(expected["cluster"], found["cluster"])),
         _same("content: indexes and constraints", _by_database(expected, "counts"), _by_database(found, "counts")),
-        _unseen(unseen),
+        _unseen({name: reason for name, reason in unseen.items() if name not in in_use}),
+        *([_in_use(in_use, found)] if in_use else []),
     ]
     if lacking:
         told = _listed([f"{database}: {what}" for database, what in sorted(lacking.items())])
@@ -63,6 +64,10 @@ def not_tested(expected: Facts) -> list[str]:
     ]
     return [
         *found,
+        *(
+            f"content of {name}, which clients were writing. To compare it, the cluster needs a standby"
+            for name in expected.get("in_use", [])
+        ),
         *(
             f"content of {database}, which an interrupted DROP DATABASE left invalid"
             for database, facts in expected["cluster"]["databases"].items()
@@ -224,6 +229,15 @@ def _differences(was: Facts, now: Facts) -> list[str]:
         for name in sorted(was.keys() & now.keys())
         if was[name] != now[name]
     ]
+
+
+def _in_use(names: t.Sequence[str], found: Facts) -> Check:
+    """Their rows at the LSN are not known, but the copy must have these relations, and all their rows must be read."""
+    name = "content: tables in use can be read"
+    read = {f"{database}: {one}" for database, facts in found["databases"].items() for one in facts["relations"]}
+    if faults := [f"{one} {found['unseen'].get(one, 'is missing')}" for one in names if one not in read]:
+        return Check(name, Verdict.FAILED, _listed(faults))
+    return Check(name, Verdict.PASSED, f"{len(names)} relations were read, but not compared: {_listed(names)}")
 
 
 def _unseen(unseen: t.Mapping[str, str]) -> Check:

@@ -158,7 +158,7 @@ class Collector:
         if look.get("archived"):
             told = {**look["archived"], "path": tuple(tuple(step) for step in look["archived"]["path"])}
             seen = replace(seen, looked=look["at"], archived=archived_rules.Archived(**told))
-        if repo == 1:
+        if repo == 1 and self.host.descriptor["repo1_path"]:
             try:
                 room = os.statvfs(self.host.descriptor["repo1_path"])
                 seen = replace(seen, size=room.f_blocks * room.f_frsize, free=room.f_bavail * room.f_frsize)

@@ -11,10 +11,9 @@ import json
 import os
 import time
 import typing as t
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import backup, backups_facts
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import backup, backups_facts, duty_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import backups_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.catalogue import Catalogue, Line
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts
@@ -32,8 +31,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.win
 
 #: First version of pgBackRest with backup-standby=prefer, which reads the primary if no standby is healthy.
 PREFERS_STANDBY = (2, 54)
-#: Timeouts in seconds: for reading a member's state, and for copying the catalogue to a repository.
-LOOK_SECONDS, COPY_SECONDS = 5.0, 120.0
+#: Timeout in seconds for copying the catalogue to a repository.
+COPY_SECONDS = 120.0
 #: A file system with a smaller share of free space counts as full.
 SCARCE = 0.05
 #: Maximum number of warnings in a catalogue line.
@@ -43,7 +42,7 @@ REQUEST_SECONDS = 600.0
 
 
 class Host:
-    """This repository host: its settings, its catalogue, and pgBackRest."""
+    """This repository host or member: its settings, its catalogue, and pgBackRest."""
 
     def __init__(self, descriptor: Line, settings: Line, tell: t.Callable[[str], None]) -> None:
         """``descriptor`` and ``settings`` come from the roles pgbackrest and backup. ``tell`` writes to the journal."""
@@ -113,7 +112,7 @@ class Host:
             with contextlib.suppress(RefusedError), self.turn(repo, Deadline(0.0)):
                 self.adopt(repo)
         made = len(self.catalogue.lines()) - before
-        if made:
+        if made and not self.other_on_duty():
             self.copy()
         return made
 
@@ -201,7 +200,7 @@ class Host:
 
     def room(self, repo: int) -> list[str]:
         """Return a message if repository 1 has almost no free space. pgBackRest may report another error then."""
-        if repo != 1:
+        if repo != 1 or not self.descriptor["repo1_path"]:
             return []
         seen = os.statvfs(self.descriptor["repo1_path"])
         scarce = seen.f_bavail < SCARCE * seen.f_blocks
@@ -222,14 +221,14 @@ class Host:
         return [] if prefers else [backup.FROM_STANDBY], []
 
     def read_members(self) -> list[Member]:
-        known = self.descriptor["members"]
-        words = {name: self.settings[name] for name in ("monitor_user", "pgpass", "ca")}
-        with ThreadPoolExecutor(max_workers=len(known)) as pool:
-            asked = [
-                pool.submit(members_facts.read_member, one, words, timeout=LOOK_SECONDS, run=command.run)
-                for one in known
-            ]
-            return [one.result() for one in asked]
+        return members_facts.read_states(self.descriptor["members"], self.settings, command.run)
+
+    def other_on_duty(self) -> str | None:
+        """Return the member that takes the backups instead of this host; None if this host takes them."""
+        if not self.settings.get("takes_turns"):
+            return None
+        chosen = duty_rules.of_backups(self.descriptor["name"], self.read_members())
+        return None if chosen == self.descriptor["name"] else chosen
 
     # --- the line ---------------------------------------------------------------------------------------------------
 

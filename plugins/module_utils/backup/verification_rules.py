@@ -51,11 +51,11 @@ def outside(target: int, reason: str) -> Check:
     return Check("recovery: it ended at the target", Verdict.FAILED, said)
 
 
-def pages(rc: int, text: str, enabled: bool) -> Check:
-    """Judge the output of pg_checksums."""
+def pages(rc: int, text: str) -> Check | None:
+    """Judge the output of pg_checksums; None if the cluster has no checksums."""
     name = "pages: checksums"
-    if not enabled:
-        return Check(name, Verdict.UNKNOWN, "the cluster has no data checksums, so damaged pages cannot be found")
+    if "data checksums are not enabled" in text:
+        return None
     counted = dict(re.findall(r"^(Files scanned|Blocks scanned|Bad checksums):\s+(\d+)", text, re.MULTILINE))
     if rc == 0 and counted.get("Bad checksums") == "0" and int(counted.get("Blocks scanned", 0)):
         said = f"{counted['Blocks scanned']} pages in {counted['Files scanned']} files have the right checksum"

@@ -230,8 +230,10 @@ def _markers(order: Order, server: scratch_server.Server) -> Check | None:
 
 def _look_at_files(aim: Aim, found: Findings, one: scratch.Scratch, deadline: Deadline) -> None:
     rc, text = scratch_server.checksums(one, timeout=max(1.0, deadline.left()))
-    enabled = "data checksums are not enabled" not in text
-    found.add(judge.pages(rc, text, enabled))
+    if pages := judge.pages(rc, text):
+        found.add(pages)
+    else:
+        found.not_tested.append("damage in pages that leaves them readable, because the cluster has no data checksums")
     files = aim.manifest["configuration"] if aim.manifest is not None else None
     folder = one.folder / "configuration"
     broken = [name for name, kept in (files or {}).items() if not _is_whole(folder, name, kept)]

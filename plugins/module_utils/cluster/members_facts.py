@@ -117,6 +117,8 @@ SELECT pg_logical_emit_message(true, 'resilience', '')
 DISK_FULL = "53100"
 #: The commit may take this many times the timeout of a query, because a busy disk is not a failed disk.
 COMMIT_TIMEOUTS = 3
+#: Timeout in seconds for reading a member when no client waits.
+UNHURRIED_SECONDS = 5.0
 
 
 def read_descriptor(path: str) -> dict[str, t.Any]:
@@ -156,6 +158,12 @@ def read_members(facts: t.Mapping[str, t.Any], *, timeout: float, run: Runner) -
     with ThreadPoolExecutor(max_workers=len(members) or 1) as pool:
         readings = [pool.submit(read_member, one, facts, timeout=timeout, run=run) for one in members]
     return [reading.result()._replace(ssh_answers=answers.of(i)) for i, reading in enumerate(readings)]
+
+
+def read_states(known: t.Sequence[t.Mapping[str, t.Any]], words: t.Mapping[str, t.Any], run: Runner) -> list[Member]:
+    """Read each member from a host that is no observer. ``words`` are monitor_user, pgpass and ca."""
+    with ThreadPoolExecutor(max_workers=len(known)) as pool:
+        return list(pool.map(lambda one: read_member(one, words, timeout=UNHURRIED_SECONDS, run=run), known))
 
 
 def read_member(one: t.Mapping[str, t.Any], facts: t.Mapping[str, t.Any], *, timeout: float, run: Runner) -> Member:

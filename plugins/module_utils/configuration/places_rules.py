@@ -90,6 +90,7 @@ OF_RECEIVER: t.Final = _read_at_start(
 OF_MONITORING: t.Final = (
     *_of_prometheus("prometheus-node-exporter", "resilience-web.yml"),
     *_of_prometheus("prometheus-postgres-exporter", "resilience-web.yml", "resilience-queries.yml"),
+    *_of_prometheus("prometheus-transaction-exporter", "resilience-web.yml", "resilience-transaction.yml"),
     *_of_prometheus("prometheus-blackbox-exporter", "blackbox.yml"),
     *_of_prometheus("prometheus-alertmanager", "resilience-web.yml", "resilience-gossip.yml", "alertmanager.yml"),
     *_of_prometheus(

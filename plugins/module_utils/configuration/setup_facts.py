@@ -79,7 +79,8 @@ class Footprint(t.TypedDict):
 def read(roles: Mapping[str, Footprint], cluster: Mapping[str, t.Any], run: Runner) -> dict[str, State]:
     """The state of each role.
 
-    :param cluster: ``addresses`` of all hosts, ``probe_database``, and on a repository host ``stanza`` and ``repos``.
+    :param cluster: ``addresses`` of all hosts, ``probe_database``, and where backups are taken ``stanza`` and
+        ``repos``. ``renewal`` has a ``certificate`` that is due if it ends within ``seconds``.
     """
     paths = {role: _matching(one["paths"]) for role, one in roles.items()}
     units = {
@@ -88,6 +89,9 @@ def read(roles: Mapping[str, Footprint], cluster: Mapping[str, t.Any], run: Runn
     }
     unclaimed = sorted({*_matching(SHARED), *written_files.read()}.difference(UNWATCHED, *paths.values()))
     shared = {**_files(unclaimed), "addresses": _resolved(cluster["addresses"])}
+    if renewal := cluster.get("renewal"):
+        lasts = ["openssl", "x509", "-in", renewal["certificate"], "-noout", "-checkend", str(renewal["seconds"])]
+        shared["certificate"] = _answer(lambda: run(lasts, timeout=SECONDS).stdout)
     installed, shown = _packages(run), _units({unit for those in units.values() for unit in those}, run)
     return {
         role: {

@@ -33,26 +33,31 @@ class Source(t.TypedDict):
 
 
 def sources(layout: Layout, member: Host, users: Mapping[str, Sequence[Account]], seen: Sequence[str]) -> list[Source]:
-    """The cluster's other hosts. If the member cannot resolve an address, pg_hba.conf gets the name.
+    """The other hosts, and a gateway on this one. If the member cannot resolve an address, pg_hba.conf gets the name.
 
     :param users: gateway_users of each gateway.
     :param seen: the member's answer, with lines "address <name> <IP address>".
     """
     resolved = [line.split()[1:] for line in seen if line.startswith("address ")]
     probe, receiving = member["settings"]["resilience_probe_user"], [one["host"] for one in layout["receivers"]]
+
+    def addresses(host: Host) -> list[str]:
+        # A host's own name may lead to another one of its addresses than its connections come from.
+        if host["name"] == member["name"]:
+            return ["samehost"]
+        return [_network(one) for one in [ip for its, ip in resolved if its == host["address"]] or [host["address"]]]
+
     return [
         {
             "host": name,
-            "addresses": [
-                _network(one) for one in [ip for its, ip in resolved if its == host["address"]] or [host["address"]]
-            ],
+            "addresses": addresses(host),
             "clients": [probe, *(user["name"] for user in users[name])] if name in users else [],
             "rewinds": name in layout["members"],
             "replicates": name in layout["members"] or name in receiving,
-            "looks": name in layout["observers"] or name in layout["repository_hosts"],
+            "looks": name in layout["observers"] or name in layout["backup_hosts"],
         }
         for name, host in sorted(layout["hosts"].items())
-        if name != member["name"]
+        if name != member["name"] or name in users
     ]
 
 

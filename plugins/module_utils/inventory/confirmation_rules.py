@@ -8,9 +8,8 @@ from __future__ import annotations
 import typing as t
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.functions_rules import REPLACE_OBSERVER
 
-NO_CLUSTER: t.Final = f"check the path after -i, or add an observer to the inventory. {REPLACE_OBSERVER}"
+NO_CLUSTER: t.Final = "check the path after -i, and that the members have the name of their group in resilience_cluster"
 
 
 def confirm(
@@ -25,7 +24,7 @@ def confirm(
     :raises InputError: no cluster is named, or the inventory has no such cluster.
     :raises RefusedError: the confirmation is missing or names another cluster.
     """
-    possible = ", ".join(known) or "none: no group of the inventory holds both members and an observer"
+    possible = ", ".join(known) or "none: no group of the inventory is a cluster"
     if not cluster:
         raise InputError(
             "resilience_cluster is not set: name the one cluster to work on",

@@ -15,9 +15,11 @@ VARIABLES: t.Final = {
 }
 #: Function of the one observer that an operation runs on.
 OBSERVER: t.Final = "observer"
+#: Function of the hosts that take backups and test restores. It has no group in the inventory.
+BACKUPS: t.Final = "backups"
 #: Groups that Ansible creates by itself. They are never clusters.
 IMPLICIT_GROUPS: t.Final = frozenset({"all", "ungrouped"})
-#: Every cluster needs hosts of these functions.
+#: A group with hosts of these functions is a cluster, also if its hosts do not name it.
 NEEDED: t.Final = ("members", "observers")
 REPLACE_OBSERVER: t.Final = (
     "If the observer is lost for good, replace it: give a new host its name and address, and run the playbook site"
@@ -36,9 +38,19 @@ def group_of(function: str, cluster: str) -> str:
 def by_function(called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> dict[str, list[str]]:
     """The cluster's hosts by function, in the order of the inventory group.
 
+    Without observers, the members observe. Without a repository host, they take the backups.
+
     :param called: for each host of the cluster, the name of each function's group in the host's variables.
     :param groups: every group of the inventory with its hosts.
     """
+    hosts = _listed(called, groups)
+    return hosts | {
+        "observers": hosts["observers"] or hosts["members"],
+        BACKUPS: hosts["repositories"] or hosts["members"],
+    }
+
+
+def _listed(called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> dict[str, list[str]]:
     return {
         function: [
             host
@@ -50,25 +62,43 @@ def by_function(called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> 
     }
 
 
-def is_cluster(name: str, called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> bool:
-    """Whether an inventory group is a cluster. A cluster has members and observers, and is not a group by function."""
-    if name in IMPLICIT_GROUPS or name.startswith(tuple(group_of(function, "") for function in (*VARIABLES, OBSERVER))):
+def is_cluster(
+    name: str, called: t.Mapping[str, t.Mapping[str, str]], groups: Groups, named_by: t.Callable[[str], str]
+) -> bool:
+    """Whether an inventory group is a cluster: it has members, and they name it, or it also has observers.
+
+    :param named_by: gives a host's ``resilience_cluster``.
+    """
+    made = tuple(group_of(function, "") for function in (*VARIABLES, BACKUPS, OBSERVER))
+    if name in IMPLICIT_GROUPS or name.startswith(made) or any(name in names.values() for names in called.values()):
         return False
-    hosts = by_function(called, groups)
-    return (
-        all(hosts[function] for function in NEEDED)
-        # If all gateways are observers, too, the group of gateways is not a cluster.
-        and not any(set(called) == set(hosts[function]) for function in NEEDED)
-        and not any(name in names.values() for names in called.values())
-    )
+    hosts = _listed(called, groups)
+    # If all gateways are observers, too, the group of gateways is not a cluster.
+    is_observed = all(hosts[function] and set(called) != set(hosts[function]) for function in NEEDED)
+    return is_observed or {named_by(host) for host in hosts["members"]} == {name}
 
 
-def addressed(cluster: str, hosts: t.Mapping[str, t.Sequence[str]]) -> dict[str, list[str]]:
+def first_to_observe(answers: t.Mapping[str, t.Collection[str] | None]) -> str:
+    """The observer that an operation runs on. A failover may switch the primary's host off, so a standby is better.
+
+    :param answers: by observer, which of the words ``observer``, ``incomplete``, ``primary`` and ``standby`` describe
+        it; None if it did not answer.
+    """
+
+    def rank(host: str) -> tuple[bool, ...]:
+        said = answers[host] or ()
+        is_set_up = "observer" in said and "incomplete" not in said
+        return answers[host] is not None, is_set_up, "standby" in said, "primary" in said
+
+    return max(answers, key=rank)
+
+
+def addressed(cluster: str, hosts: t.Mapping[str, t.Sequence[str]], observer: str) -> dict[str, list[str]]:
     """For each host of the cluster, the groups that playbooks address.
 
     :param hosts: the result of :func:`by_function` for a cluster.
     """
-    found: dict[str, list[str]] = {hosts["observers"][0]: [group_of(OBSERVER, cluster)]}
+    found: dict[str, list[str]] = {observer: [group_of(OBSERVER, cluster)]}
     for function, names in hosts.items():
         for host in names:
             found.setdefault(host, []).append(group_of(function, cluster))

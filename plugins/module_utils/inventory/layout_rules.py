@@ -9,12 +9,15 @@ secret, and never says which member is the primary. See decision 0051.
 
 from __future__ import annotations
 
-import functools
 import re
 import typing as t
 from collections.abc import Collection, Mapping, Sequence
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules, platform_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import (
+    functions_rules,
+    platform_rules,
+    store_rules,
+)
 
 #: Variables that a playbook, another role or another host reads. Each host's values are in its ``settings``. No
 #: command or request belongs here, because it may contain a password.
@@ -42,7 +45,7 @@ ROLES: t.Final = {
     "patroni": ("members",),
     "gateway": ("gateways",),
     "observer": ("observers",),
-    "backup": ("repositories",),
+    "backup": ("backups",),
     "health": ("members", "gateways", "observers", "applications"),
     "verification": ("members", "repositories"),
     "responder": ("observers", "repositories"),
@@ -56,8 +59,7 @@ SECRETS: t.Final = {
     "resilience_probe_password": ("members", "gateways", "observers"),
     "resilience_cipher_passphrase": ("members", "repositories"),
     "resilience_etcd_password": ("members", "etcd"),
-    "pgbackrest_s3_key": ("members", "repositories"),
-    "pgbackrest_s3_key_secret": ("members", "repositories"),
+    "pgbackrest_repositories": ("members", "repositories"),
     "monitoring_receivers": ("observers",),
     "monitoring_watchdog_url": ("observers",),
 }
@@ -65,6 +67,8 @@ SECRETS: t.Final = {
 TURNS: t.Final = ("_b", "_a")
 ENDPOINTS: t.Final = ("startup", "liveness", "readiness")
 SSH_PORT: t.Final = 22
+#: Fewer hosts of etcd have no majority after the loss of one.
+ETCD_HOSTS: t.Final = 3
 
 
 class Variables(t.Protocol):
@@ -74,6 +78,11 @@ class Variables(t.Protocol):
 
     def of_cluster(self, hosts: Sequence[str], name: str) -> t.Any:
         """The value of the first host that has set the variable, or else the default."""
+
+    def without_secrets(self, hosts: Sequence[str], name: str, secrets: Collection[str]) -> list[dict[str, t.Any]]:
+        """Like :meth:`of_cluster`, for a list of dictionaries. A field of ``secrets`` that is given is ``True``."""
+
+    def is_set(self, host: str, name: str) -> bool: ...
 
     def default(self, name: str) -> t.Any: ...
 
@@ -95,6 +104,15 @@ class Quorum(t.TypedDict):
     receivers: list[str]
     needed: int
     synchronous_standby_names: str
+
+
+class Entrance(t.TypedDict):
+    """Where clients connect."""
+
+    name: str
+    address: str
+    place: str
+    port: int
 
 
 class Host(t.TypedDict):
@@ -129,6 +147,8 @@ class Layout(t.TypedDict):
     stanza: str
     engine: str
     monitoring: bool
+    #: Whether a service outside of the cluster notices when the monitoring is silent.
+    watchdog: bool
     objectives: dict[str, t.Any]
     #: The inventory group of each function.
     groups: dict[str, str]
@@ -138,11 +158,15 @@ class Layout(t.TypedDict):
     applications: list[str]
     etcd: list[str]
     repository_hosts: list[str]
-    #: The observer that runs operations, the gateway of its probe, and the host of repository 1; or empty.
+    #: The repository host. Without one, the members: each has the timers, and one of them does the work.
+    backup_hosts: list[str]
+    #: The gateways, or else the members.
+    entrances: list[Entrance]
+    #: The observer that runs operations, the first gateway, and the repository host; or empty.
     observer: str
     gateway: str
     repository_host: str
-    #: Each has repo, its number in pgBackRest, and type, with the options of that type.
+    #: Each has repo, its number in pgBackRest, and type, with the fields of that type. Type host is always number 1.
     repositories: list[dict[str, t.Any]]
     repos: list[int]
     receivers: list[Receiver]
@@ -166,15 +190,27 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         """If hosts have different values, those with the function that acts on the variable decide."""
         return variables.of_cluster([*having[function], *having["members"], *names], name)
 
-    repositories = _repositories(having["repositories"], variables, functools.partial(shared, "repositories"))
+    def is_set(name: str) -> bool:
+        return any(variables.is_set(host, name) for host in having["observers"])
+
+    engine = shared("members", "resilience_ha_engine")
+    # With more hosts, the choice would depend on their order, which may change.
+    only_members = len(having["members"]) == len(names) == ETCD_HOSTS
+    if engine == "patroni" and only_members and not shared("members", "resilience_patroni_config"):
+        having["etcd"] = having["etcd"] or having["members"]
+    backup_hosts = having.pop(functions_rules.BACKUPS)
+    repositories = _repositories(having["repositories"], [*backup_hosts, *having["members"], *names], variables)
+    chosen = groups.get(functions_rules.group_of(functions_rules.OBSERVER, cluster), ())
+    monitoring = shared("observers", "resilience_monitoring")
     receivers = _receivers(having["repositories"], variables)
     regions = [variables.of_host(host, "resilience_region") for host in having["members"]]
     layout: Layout = {
         "name": cluster,
         "stanza": shared("repositories", "resilience_stanza"),
-        "engine": shared("members", "resilience_ha_engine"),
-        "monitoring": shared("observers", "resilience_monitoring"),
-        "objectives": _objectives(shared("observers", "resilience_objectives"), having["repositories"], variables),
+        "engine": engine,
+        "monitoring": is_set("monitoring_receivers") if monitoring == "" else monitoring,
+        "watchdog": is_set("monitoring_watchdog_url"),
+        "objectives": _objectives(shared("observers", "resilience_objectives"), backup_hosts, variables),
         "groups": {function: shared(function, name) for function, name in functions_rules.VARIABLES.items()},
         "members": having["members"],
         "gateways": sorted(having["gateways"]),
@@ -182,7 +218,9 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         "applications": having["applications"],
         "etcd": having["etcd"],
         "repository_hosts": having["repositories"],
-        "observer": next(iter(having["observers"]), ""),
+        "backup_hosts": backup_hosts,
+        "entrances": [],
+        "observer": next(iter([*chosen, *having["observers"]]), ""),
         "gateway": min(having["gateways"], default=""),
         "repository_host": next(iter(having["repositories"]), ""),
         "repositories": repositories,
@@ -195,6 +233,7 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
     for host in names:
         functions = [function for function, hosts in having.items() if host in hosts]
         layout["hosts"][host] = _host(host, functions, layout, variables)
+    layout["entrances"] = _entrances(layout)
     return layout
 
 
@@ -228,26 +267,29 @@ def quorum(protection: str, standbys: Sequence[str], receivers: Sequence[str]) -
     }
 
 
-def _objectives(given: dict[str, t.Any], repository_hosts: Sequence[str], variables: Variables) -> dict[str, t.Any]:
-    """The repository host deletes backups, so no other host's value may shorten their retention."""
+def _objectives(given: dict[str, t.Any], backup_hosts: Sequence[str], variables: Variables) -> dict[str, t.Any]:
+    """These hosts delete backups, so no other host's value may shorten their retention."""
     usual: dict[str, t.Any] = variables.default("resilience_objectives")
-    own = variables.of_cluster(repository_hosts, "resilience_objectives") if repository_hosts else given
+    own = variables.of_cluster(backup_hosts, "resilience_objectives") if backup_hosts else given
     return usual | given | {"retention_days": (usual | own)["retention_days"]}
 
 
-def _repositories(
-    hosts: Sequence[str], variables: Variables, shared: t.Callable[[str], t.Any]
-) -> list[dict[str, t.Any]]:
-    found = [
-        {"repo": 1, "type": "posix", "host": host, "path": variables.of_host(host, "pgbackrest_repo1_path")}
-        for host in hosts[:1]
+def _repositories(hosts: Sequence[str], users: Sequence[str], variables: Variables) -> list[dict[str, t.Any]]:
+    """A restore tries repository 1 first, and the repository host is the nearest one."""
+    near = [
+        {"type": "host", "host": host, "path": variables.of_host(host, "pgbackrest_repo1_path")} for host in hosts[:1]
     ]
-    if shared("pgbackrest_s3_endpoint"):
-        options = {
-            name: shared(f"pgbackrest_s3_{name}") for name in ("endpoint", "port", "bucket", "region", "uri_style")
-        }
-        found.append({"repo": 2, "type": "s3", "path": shared("pgbackrest_repo2_path"), **options})
-    return found
+    stores = variables.without_secrets(users, "pgbackrest_repositories", store_rules.SECRETS)
+    return [{**one, "repo": number} for number, one in enumerate([*near, *map(store_rules.completed, stores)], 1)]
+
+
+def _entrances(layout: Layout) -> list[Entrance]:
+    port = "gateway_port" if layout["gateways"] else "resilience_postgresql_port"
+    hosts = [layout["hosts"][name] for name in layout["gateways"] or layout["members"]]
+    return [
+        Entrance(name=host["name"], address=host["address"], place=host["place"], port=host["settings"][port])
+        for host in hosts
+    ]
 
 
 def _receivers(hosts: Sequence[str], variables: Variables) -> list[Receiver]:
@@ -276,7 +318,7 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
     turn = login_role("", settings["resilience_password_generation"])
     users = {use: settings[f"resilience_{use}_user"] for use in ("replication", "monitor", "probe")}
     version = own("resilience_postgresql_version")
-    roles = _roles(functions, layout, settings)
+    work = [*functions, *[functions_rules.BACKUPS] * (name in layout["backup_hosts"])]
     return {
         "name": name,
         "address": address,
@@ -286,7 +328,7 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
         or SSH_PORT,
         "region": region,
         "functions": functions,
-        "roles": roles,
+        "roles": _roles(work, layout, settings),
         "secrets": _secrets(functions, layout, settings),
         "tls": {"directory": tls, "group": own("tls_group")}
         | {"ca": f"{tls}/ca.crt", "cert": f"{tls}/host.crt", "key": f"{tls}/host.key"},
@@ -303,7 +345,7 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
         "postgresql": platform_rules.server(
             version, settings["resilience_postgresql_cluster_name"], own("resilience_postgresql_data_directory")
         ),
-        "packages": platform_rules.packages(functions, version, has_store=2 in layout["repos"]),
+        "packages": platform_rules.packages(work, version, {one.get("type") for one in layout["repositories"]}),
         "settings": settings,
     }
 
@@ -323,8 +365,9 @@ def _roles(functions: Collection[str], layout: Layout, settings: Mapping[str, t.
 def _secrets(functions: Collection[str], layout: Layout, settings: Mapping[str, t.Any]) -> list[str]:
     used = {
         "resilience_etcd_password": layout["engine"] == "patroni" and not settings["resilience_patroni_config"],
-        **dict.fromkeys(("pgbackrest_s3_key", "pgbackrest_s3_key_secret"), 2 in layout["repos"]),
-        **dict.fromkeys(("monitoring_receivers", "monitoring_watchdog_url"), layout["monitoring"]),
+        "pgbackrest_repositories": len(layout["repos"]) > len(layout["repository_hosts"]),
+        "monitoring_receivers": layout["monitoring"],
+        "monitoring_watchdog_url": layout["monitoring"] and layout["watchdog"],
     }
     return _for_functions(SECRETS, functions, used)
 

@@ -24,6 +24,8 @@ OTHERS: t.Final = "resilience_other_variables"
 #: One command line may confirm several playbooks, of which some only read.
 CONFIRMATION: t.Final = "resilience_confirm"
 TEMPLATE: t.Final = re.compile(r"\{[{%]")
+#: If such a variable were ignored, the cluster would silently lack its second repository.
+OF_STORES: t.Final = re.compile("pgbackrest_(s3_|repo2_)")
 TYPES: t.Final = {"bool": "true or false", "dict": "a dictionary", "float": "a number", "int": "a whole number"}
 
 
@@ -106,7 +108,7 @@ def _misplaced(declared: Declared, playbooks: Sequence[str], name: str) -> str:
 def _unknown(name: str, known: Collection[str]) -> Iterator[str]:
     """Other collections also have variables such as ``postgresql_*``. There, only a slip of the finger is a mistake."""
     plain = name.lower().replace("-", "_")
-    meant = [one for one in known if _is_slip(plain, one)]
+    meant = ["pgbackrest_repositories"] if OF_STORES.match(name) else [one for one in known if _is_slip(plain, one)]
     if not meant and plain.startswith(PREFIX):
         # Without the prefix, which would make all names alike.
         ends = {one.removeprefix(PREFIX): one for one in known}

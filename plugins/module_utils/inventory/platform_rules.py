@@ -48,15 +48,19 @@ def server(version: int, name: str, data: str) -> Server:
     }
 
 
-def packages(functions: Collection[str], version: int, *, has_store: bool) -> dict[str, list[str]]:
-    """By role, its packages on a host with these functions. Each package of monitoring has a unit of the same name."""
-    observer, member, repository = (one in functions for one in ("observers", "members", "repositories"))
+def packages(functions: Collection[str], version: int, stores: Collection[str | None]) -> dict[str, list[str]]:
+    """By role, its packages on a host with these functions. Each package of monitoring has a unit of the same name.
+
+    :param stores: the types of the cluster's repositories.
+    """
+    observer, member, backs_up = (one in functions for one in ("observers", "members", "backups"))
     return {
         "etcd": ["etcd-server", "etcd-client"],
         "postgresql": [f"postgresql-{version}", f"postgresql-client-{version}", "python3-psycopg"],
         # The repository host needs pg_receivewal and pg_waldump. Debian ships pg_waldump with the server.
         "pgbackrest": ["openssl", "pgbackrest", f"postgresql-{version}", "python3", "zstd"]
-        + ["curl"] * (repository and has_store),
+        + ["ca-certificates"] * any(one in stores for one in ("s3", "azure", "gcs"))
+        + ["curl"] * (backs_up and "s3" in stores),
         "patroni": ["patroni", "python3-etcd", "python3-psycopg"],
         "gateway": ["haproxy", "pgbouncer", "python3", "python3-psycopg"],
         "observer": ["postgresql-client", "python3-psycopg"],

@@ -10,10 +10,14 @@ import re
 import typing as t
 from collections.abc import Iterator
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.layout_rules import ROLES, Host, Layout
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import store_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.layout_rules import (
+    ETCD_HOSTS,
+    ROLES,
+    Host,
+    Layout,
+)
 
-#: Fewer hosts of etcd have no majority after the loss of one.
-ETCD_HOSTS: t.Final = 3
 #: A primary, and a member to promote.
 PATRONI_MEMBERS: t.Final = 2
 NAME: t.Final = re.compile("[A-Za-z0-9][A-Za-z0-9._-]*")
@@ -118,10 +122,22 @@ def _postgresql(layout: Layout, host: Host) -> Iterator[str]:
 
 def _pgbackrest(layout: Layout, host: Host) -> Iterator[str]:
     yield from _members(layout, host)
-    if len(layout["repository_hosts"]) != 1:
-        yield f"A cluster needs exactly one repository host, but {_listed(layout, 'repositories')}"
+    if len(layout["repository_hosts"]) > 1:
+        yield f"A cluster can have only one repository host, but {_listed(layout, 'repositories')}"
+    if not layout["repos"]:
+        yield (
+            "Backups need a bucket in pgbackrest_repositories or a repository host, but"
+            f" {_listed(layout, 'repositories')}"
+        )
+    if len(layout["repos"]) > store_rules.MOST:
+        yield f"The cluster has {len(layout['repos'])} repositories. Possible: one or two, with the repository host"
     for name in sorted({*layout["repository_hosts"]} & {*layout["members"]}):
-        yield f"The repository host {name} must not be a member: the loss of this member would destroy its backups"
+        yield (
+            f"The repository host {name} must not be a member. Without a repository host, members write to the stores"
+            " in pgbackrest_repositories, which can also be a mounted directory"
+        )
+    for store in layout["repositories"][len(layout["repository_hosts"][:1]) :]:
+        yield from store_rules.problems(store)
 
 
 def _etcd(layout: Layout, _host: Host) -> Iterator[str]:
@@ -139,18 +155,11 @@ def _patroni(layout: Layout, host: Host) -> Iterator[str]:
         yield f"Patroni promotes only members in patroni_region, but the region {home} has fewer than two members"
 
 
-def _observer(layout: Layout, host: Host) -> Iterator[str]:
-    yield from _members(layout, host)
-    if not layout["gateways"]:
-        yield f"An observer needs a gateway, but {_listed(layout, 'gateways')}"
-
-
 def _monitoring(layout: Layout, host: Host) -> Iterator[str]:
-    yield from _observer(layout, host)
-    if not layout["observers"]:
-        yield f"Monitoring needs an observer, but {_listed(layout, 'observers')}"
-    for name in sorted({*layout["observers"]} & {*layout["members"]}):
-        yield f"The observer {name} must not be a member: no alert would report the loss of this member"
+    yield from _members(layout, host)
+    # The exporter that tests transactions connects to one address.
+    if not layout["gateways"] and len(layout["members"]) > 1 and not {*layout["members"]} <= {*layout["observers"]}:
+        yield f"Monitoring from an observer of several members needs a gateway, but {_listed(layout, 'gateways')}"
 
 
 def _listed(layout: Layout, function: str) -> str:
@@ -160,5 +169,5 @@ def _listed(layout: Layout, function: str) -> str:
 
 _RULES: t.Final[dict[str, t.Callable[[Layout, Host], Iterator[str]]]] = {
     "cluster": _cluster, "postgresql": _postgresql, "pgbackrest": _pgbackrest, "etcd": _etcd, "patroni": _patroni,
-    "gateway": _members, "observer": _observer, "monitoring": _monitoring,
+    "gateway": _members, "observer": _members, "monitoring": _monitoring,
 }  # fmt: skip

@@ -48,7 +48,7 @@ class ProbeControl:
 
     name: str
     run: Runner
-    state_dir: Path = Path("/var/lib/fraiseql-resilience/probe")
+    state_dir: Path = Path("/var/lib/fraiseql-resilience-probe")
     run_dir: Path = Path("/run/fraiseql-resilience")
     now: t.Callable[[], int] = field(default=monotonic_ns)
 

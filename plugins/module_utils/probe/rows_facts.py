@@ -112,7 +112,9 @@ class Observer:
             "connect_timeout": CONNECT_TIMEOUT,
         }
         if server is None:
-            return {"host": self.gateway["host"], "port": self.gateway["port"], **common}
+            # Without a gateway, these are the members.
+            wanted = {"target_session_attrs": "primary"} if self.gateway.get("sessions") == "primary" else {}
+            return {"host": self.gateway["host"], "port": self.gateway["port"], **wanted, **common}
         for member in self.members:
             if member["name"] == server:
                 return {"host": member["address"], "port": member["port"], **common, "sslmode": "verify-full"}

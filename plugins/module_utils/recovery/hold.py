@@ -38,6 +38,8 @@ GUARD_SECONDS = 20.0
 #: second.
 KILL_AFTER = GUARD_SECONDS + 5.0
 WAIT_BEYOND = GUARD_SECONDS + 10.0
+#: Seconds that the program waits for the other gateways before it holds a client.
+GATHER_SECONDS = 45.0
 
 
 @dataclass(frozen=True)
@@ -51,6 +53,8 @@ class Request:
     program: str
     descriptor: str
     state_file: str
+    #: How many gateways hold their clients together.
+    gateways: int = 1
 
     def __post_init__(self) -> None:
         if not TOKEN.fullmatch(self.token):
@@ -76,6 +80,11 @@ class Request:
                 given=f"descriptor={self.descriptor}, which does not exist",
                 next_playbook="site",
             )
+
+    @property
+    def seconds(self) -> float:
+        """The sum of the hold's own deadlines."""
+        return self.deadline + self.pause_timeout + GATHER_SECONDS * (self.gateways > 1)
 
     def arguments(self) -> list[str]:
         return ["--descriptor", self.descriptor, "--state", self.state_file, "--token", self.token]
@@ -123,9 +132,19 @@ def hold(run: Runner, request: Request) -> dict[str, t.Any]:
     :raises RefusedError: another hold is running.
     :raises UnknownError: the hold reported no result within its deadlines.
     """
+    start(run, request)
+    return ended(run, request)
+
+
+def start(run: Runner, request: Request) -> None:
+    """:raises RefusedError: another hold is running."""
     if not _under_way(run, request):
         _start(run, request)
-    bound = request.deadline + request.pause_timeout + WAIT_BEYOND
+
+
+def ended(run: Runner, request: Request) -> dict[str, t.Any]:
+    """:raises UnknownError: the hold reported no result within its deadlines."""
+    bound = request.seconds + WAIT_BEYOND
     return poll(_End(run, request), timeout=bound, interval=0.02, what=f"{UNIT} has resumed the gateway's clients")
 
 
@@ -164,7 +183,7 @@ def _start(run: Runner, request: Request) -> None:
             "--collect",
             f"--unit={UNIT}",
             "--service-type=exec",
-            f"--property=RuntimeMaxSec={request.deadline + request.pause_timeout + KILL_AFTER:g}",
+            f"--property=RuntimeMaxSec={request.seconds + KILL_AFTER:g}",
             f"--property=ExecStopPost={request.resume_command()}",
             request.program,
             *request.arguments(),
@@ -172,6 +191,7 @@ def _start(run: Runner, request: Request) -> None:
             request.old_primary,
             f"--deadline={request.deadline:g}",
             f"--pause-timeout={request.pause_timeout:g}",
+            f"--gateways={request.gateways}",
         ],
         timeout=10,
     )

@@ -15,8 +15,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.window_rules import parse_time, target_time
 
 Result = t.Mapping[str, t.Any]
-#: The repository host is set up; or it is empty; or it does not answer.
-READY, NEW, SILENT = "ready", "new", "silent"
+#: The repository host is set up; or it is empty; or it does not answer; or the cluster has none.
+READY, NEW, SILENT, NONE = "ready", "new", "silent", "none"
 
 _SKIPS = "these subscriptions go on without the changes that they had received after the target: {}"
 #: What a restore to an earlier point can leave, by the list of serving_info that shows it.
@@ -107,6 +107,13 @@ def _demand_newest(before: Before) -> None:
     if not before.window:
         return
     timeline = before.window["target"]["timeline"]
+    is_held = before.cluster["primary"] or any((one.get("timeline") or 0) >= timeline for one in asked)
+    if before.repository_host == NONE and not is_held:
+        raise RefusedError(
+            "a restore loses the commits that were not archived yet, because no member has their WAL any more",
+            next_step="bring the last primary back, or accept the loss with -e resilience_accept_loss=<reason>",
+            next_variables={"resilience_accept_loss": "the last primary is lost"},
+        )
     if unread := {one["item"]: one.get("doubt") for one in asked if "commits" not in one or one.get("doubt")}:
         doubts = "".join(f". {name}: {doubt}" for name, doubt in unread.items() if doubt)
         raise RefusedError(

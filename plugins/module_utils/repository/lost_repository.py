@@ -90,7 +90,7 @@ def demand_another(configuration: str, repo: int) -> None:
         raise InputError(
             f"repository {repo} is the only repository of this host, so it cannot be removed from the configuration",
             given=f"repositories {', '.join(map(str, repositories(configuration))) or 'none'}",
-            next_step="give the cluster a second repository (pgbackrest_s3_endpoint), or repair this one",
+            next_step="give the cluster a second repository (pgbackrest_repositories), or repair this one",
         )
 
 

@@ -91,8 +91,14 @@ def listed(client: Client, repo: int, prefix: str) -> dict[str, str]:
     return {name: f"{top}/{newest[0]}/{name}" for name in sorted(names) if newest and name.startswith(prefix)}
 
 
+def takes_plain(client: Client, repo: int) -> bool:
+    """Whether :func:`put_plain` can write to this repository."""
+    known = options(client, repo)
+    return known.get(f"repo{repo}-type", "posix") in ("posix", "cifs") or f"repo{repo}-s3-key" in known
+
+
 def put_plain(client: Client, repo: int, path: str, text: str) -> None:
-    """Store a text at a path of the repository, without encryption. Only the repository host can do that.
+    """Store a text at a path of the repository, without encryption. See :func:`takes_plain`.
 
     :raises ResilienceError: the file system or the object store refuses it.
     """
@@ -102,8 +108,6 @@ def put_plain(client: Client, repo: int, path: str, text: str) -> None:
         login = f"user = {json.dumps(known['s3-key'] + ':' + known['s3-key-secret'])}"
         argv = ["bash", "-c", CURL, "put", *_upload(known, str(place), text.encode())]
         client.run(argv, timeout=client.timeout, user=client.user, env={"S3_LOGIN": login}, stdin=text)
-    elif known.get("type", "posix") not in ("posix", "cifs"):
-        raise UnknownError(f"the collection cannot write to repository {repo}, whose type is {known['type']}")
     else:
         # Never create the repository's own directory: its disk may not be mounted.
         if not Path(known["path"]).is_dir():

@@ -53,17 +53,17 @@ MEANINGS: tuple[tuple[str, str, str], ...] = (
     (
         r"unable to verify certificate|certificate verify failed|unable to find hostname",
         NOT_TRUSTED,
-        "check the authority (pgbackrest_s3_ca_file, resilience_tls_ca) and the name in the certificate",
+        "check the authority (ca_file in pgbackrest_repositories, resilience_tls_ca) and the name in the certificate",
     ),
     (
         r"SignatureDoesNotMatch|InvalidAccessKeyId|AccessDenied|403 \(Forbidden\)",
         ACCESS_REFUSED,
-        "check pgbackrest_s3_key, pgbackrest_s3_key_secret and their permissions in the bucket",
+        "check key and secret in pgbackrest_repositories, and their permissions in the bucket",
     ),
     (
         r"NoSuchBucket|404 \(Not Found\)",
         "the bucket does not exist in the object store",
-        "create the bucket, or correct pgbackrest_s3_bucket",
+        "create the bucket, or correct it in pgbackrest_repositories",
     ),
     (
         r"No space left on device|Disk quota exceeded|507 |InsufficientStorage",

@@ -54,6 +54,10 @@ OTHER_TIMELINE = {"timeline_foreign", "timeline_newer"}
 DAMAGED = {"backup_missing", "page_checksums", "segment_twice"}
 #: Code of all checks by :func:`cluster_checks`.
 MEMBERS = "members"
+NO_WATCHDOG = {
+    "code": "no_watchdog",
+    "detail": "no person is paged if the monitoring itself is lost. Set monitoring_watchdog_url to an outside service",
+}
 
 Facts = t.Mapping[str, t.Any]
 
@@ -150,14 +154,26 @@ def judge(
     }
 
 
+def joined(forecasts: t.Sequence[Facts]) -> Facts | None:
+    """Return the forecast of the host that restored last, with the newest restore tests of all hosts."""
+    tests = sorted((one for forecast in forecasts for one in forecast["verified"]), key=lambda one: one["utc"] or "")
+    newest = {(one["repo"], one["level"]): one for one in tests}
+    restores = [one for one in tests if one["level"] in verified_rules.RESTORING]
+    last = next((one for one in forecasts if restores and restores[-1] in one["verified"]), next(iter(forecasts), None))
+    order = sorted(newest, key=lambda key: (key[0], verified_rules.LEVELS.index(key[1])))
+    return last and {**last, "verified": [newest[key] for key in order]}
+
+
 def disasters_of(cluster: Facts | None, window: Facts | None) -> list[str]:
     """Return the disasters that this cluster can recover from by design.
 
     Without a second region, a lost region is left out. Without a second repository, so are a lost repository and a
-    corrupt backup.
+    corrupt backup. A single member has no failover.
     """
     regions = {one["region"] for one in (cluster or {}).get("members", [])}
     left_out = {"region"} if len(regions) == 1 else set()
+    if _is_single(cluster):
+        left_out.add("standby")
     if window is not None and {place(one.get("repo", 0)) for one in window["checks"]} == {1}:
         left_out.add("second")
     return [name for name, need in DISASTERS.items() if need not in left_out]
@@ -177,10 +193,15 @@ def failover_lines(cluster: Facts | None, protection: str) -> list[dict[str, str
 
 def commit_warnings(cluster: Facts | None, protection: str) -> t.Iterator[dict[str, str]]:
     """Report a primary that is alone in its region. That is no hazard, because no playbook could repair it there."""
-    for one in (cluster or {}).get("members", []):
+    for one in [] if _is_single(cluster) else (cluster or {}).get("members", []):
         if one["standing"] == "primary" and protection != "async" and one.get("synchronous_standby_names") == "":
             detail = f"commits on {one['name']} wait for no standby, so a failover would lose the last of them"
             yield {"code": "commits_asynchronous", "detail": detail}
+
+
+def _is_single(cluster: Facts | None) -> bool:
+    """The observer lists each member of the inventory, also one that does not answer."""
+    return len((cluster or {}).get("members", [])) == 1
 
 
 def member_line(member: Facts) -> dict[str, t.Any]:

@@ -118,7 +118,7 @@ def serve(
     """
     if not 0 < hours <= MOST_HOURS:
         raise InputError("the number of hours is out of range", given=hours, possible=f"above 0, up to {MOST_HOURS}")
-    if (points.DESCRIPTORS / "repository.json").exists():
+    if (points.DESCRIPTORS / "repository.json").exists() and not (points.DESCRIPTORS / "member.json").exists():
         raise InputError("a copy that people log in to must not run on the repository host")
     folder, member = folder_in(directory), points.described("member")
     place = scratch.Place(member["bin_dir"], member["os_user"], folder / "files")

@@ -32,7 +32,7 @@ UNFENCED = "resilience_accept_unfenced"
 AUTHORITY = "resilience_tls_ca"
 #: A variable, or a part of one, that holds a secret.
 SECRET = re.compile(
-    r"(?:password|passphrase|secret|token|s3_key|application_environment|application_secret_files"
+    r"(?:password|passphrase|secret|token|s3_key|ca_key|application_environment|application_secret_files"
     r"|monitoring_receivers|monitoring_watchdog_url)$"
 )
 #: Variables with free text, which may hold a secret under any name: those of the roles, and the escrow's command.

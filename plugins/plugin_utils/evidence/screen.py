@@ -23,9 +23,10 @@ ENGINE = {
     "patroni": "automatic, by Patroni",
     None: "unknown",
 }
+ALONE = "none, because the cluster has one member. After its loss, run the playbook restore"
 PAGED = {
     True: "Prometheus and Alertmanager page the receivers of monitoring_receivers",
-    False: "no one is paged, because resilience_monitoring is false",
+    False: "no one is paged, because the cluster has no monitoring",
 }
 
 
@@ -37,7 +38,7 @@ def screen(status: t.Mapping[str, t.Any]) -> list[str]:
         *(f"  {detail}" for detail in clients.details if detail not in clients.reason),
         f"{ANSWER[status['recoverable']].format(status['cluster'])} ({status['utc']})",
         *_wrong(status),
-        f"Failover: {ENGINE[status['engine']]}",
+        f"Failover: {ALONE if len(status['members']) == 1 else ENGINE[status['engine']]}",
         *(f"  After a failover, {one['detail']}" for one in status.get("after_failover", [])),
         *([f"Alerts: {PAGED[status['monitored']]}"] if status.get("monitored") is not None else []),
         *_table(["member", "region", "is", "timeline", "behind", "last replayed commit"], _member, status["members"]),

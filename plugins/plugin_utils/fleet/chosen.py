@@ -45,7 +45,7 @@ def choose(patterns: Sequence[str], variables: Mapping[str, t.Any]) -> Fleet:
     groups = {name: variables["groups"].get(name, ()) for name in sorted(wanted)}
     broken = {name: errors[host] for name, hosts in groups.items() for host in hosts if host in errors}
     found = {name: inventory.by_function(name) for name in groups if name not in broken and inventory.is_cluster(name)}
-    refused = {name: f"the inventory has no group {name} with members and observers" for name in wanted - set(found)}
+    refused = {name: f"the inventory has no group {name} with members" for name in wanted - set(found)}
     refused |= broken | _sharing(found, owners)
     left = sorted({*members, *errors}.difference(*groups.values()))
     if left and not patterns:
@@ -57,7 +57,7 @@ def addressed(fleet: Fleet, hostvars: Mapping[str, t.Any]) -> dict[str, t.Any]:
     """The hosts that the plays of a status address. Ansible would need seconds to add them to groups."""
     clusters = fleet["clusters"]
     # Observers come first, because they wait if clients cannot write. Meanwhile, the repository hosts can work.
-    asked = [host for function in ("observers", "repositories") for one in clusters.values() for host in one[function]]
+    asked = [host for function in ("observers", "backups") for one in clusters.values() for host in one[function]]
     needed = {host: name for name, hosts in clusters.items() for host in sorted(_needed(hosts))}
     return {
         "asked": list(dict.fromkeys(asked)),
@@ -82,7 +82,7 @@ def _read_hosts(
 
 
 def _needed(hosts: Mapping[str, Sequence[str]]) -> set[str]:
-    return {*hosts["observers"], *hosts["repositories"], *hosts["gateways"]}
+    return {*hosts["observers"], *hosts["backups"], *hosts["gateways"]}
 
 
 def _sharing(clusters: Mapping[str, Mapping[str, Sequence[str]]], owners: Mapping[str, str]) -> dict[str, str]:

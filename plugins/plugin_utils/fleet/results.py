@@ -38,7 +38,7 @@ def status(cluster: str, hosts: Mapping[str, Sequence[str]], hostvars: Mapping[s
 
 def _errors(hosts: Mapping[str, Sequence[str]], hostvars: Mapping[str, t.Any]) -> Iterator[str]:
     """Why hosts gave no answer, or only a part of it."""
-    for host in dict.fromkeys([*hosts["observers"], *hosts["repositories"]]):
+    for host in dict.fromkeys([*hosts["observers"], *hosts["backups"]]):
         answer = hostvars[host].get(REGISTERED, {"msg": NOT_RUN})
         for problem in answer.get("problems", [answer.get("msg", "no answer")]):
             yield f"{host}: {str(problem).removeprefix('Task failed: ')}"

@@ -66,12 +66,10 @@ def completed(receiver: Receiver, observer: Host) -> Receiver:
     return {"severities": list(LEVELS), **mail, **receiver}
 
 
-def mistakes(receivers: Sequence[Receiver], watchdog_url: str, observer: Host) -> Iterator[str]:
+def mistakes(receivers: Sequence[Receiver], observer: Host) -> Iterator[str]:
     at_once = {severity for one in receivers if _step(one) == 1 for severity in one["severities"]}
     if lonely := [severity for severity in LEVELS if severity not in at_once]:
         yield f"monitoring_receivers has no receiver of step 1 for {', '.join(lonely)}"
-    if not watchdog_url:
-        yield "monitoring_watchdog_url is missing, so no one is paged when Alertmanager is silent"
     for one in receivers:
         needed = KINDS[one["kind"]][1] + ["secret"] * (one["kind"] == "mail" and "user" in one)
         yield from (f"In monitoring_receivers, {one['kind']} needs {name}" for name in needed if not one.get(name))
@@ -111,16 +109,19 @@ def configuration(
     route = {"receiver": "sev1", "group_by": ["cluster", "alertname"], "group_wait": "5s", "group_interval": "1m"}
     return {
         "route": {**route, "repeat_interval": "30m", "routes": routes},
-        "receivers": [{"name": "watchdog", "webhook_configs": [_watchdog(watchdog_url)]}, *groups.values()],
+        "receivers": [
+            {"name": "watchdog", "webhook_configs": [_watchdog(watchdog_url)] * bool(watchdog_url)},
+            *groups.values(),
+        ],
     }
 
 
 def trials(receivers: Sequence[Receiver], watchdog_url: str, observer: Host) -> list[Config]:
-    """What the module receiver_trial needs: the watchdog, then each receiver. One severity is enough for a test."""
+    """What the module receiver_trial needs: a watchdog, then each receiver. One severity is enough for a test."""
     found: list[Config] = [
         {"name": "monitoring_watchdog_url", "severity": "sev1", "part": "webhook_configs"}
         | {"settings": json.dumps(watchdog_url), "config": json.dumps(_watchdog(watchdog_url))}
-    ]
+    ] * bool(watchdog_url)
     for number, one in enumerate(receivers, 1):
         severity, closes = one["severities"][0], one["kind"] in PAGERS
         found.append({

@@ -61,6 +61,7 @@ def objectives(layout: Layout, ages: Ages) -> list[Config]:
         _limit("rpo_seconds", max(wanted["rpo_seconds"], LEAST_RPO_SECONDS)),
         _limit("rto_seconds", wanted["rto_seconds"]),
         _limit("retention_seconds", wanted["retention_days"] * 86400),
+        _limit("gateways", len(layout["gateways"])),
         *(_limit(name, age, repo=str(repo)) for name, by_repo in ages.items() for repo, age in by_repo.items()),
         *_application_limits(layout),
     ]
@@ -96,7 +97,9 @@ def _jobs(layout: Layout) -> list[Job]:
 
 def _scrape(job: Job, layout: Layout, observer: Host, blackbox_port: int) -> Config:
     def target(host: Host) -> Config:
-        address = host["agent"] + job.path if job.path else f"{host['place']}:{host['settings'][job.port]}"
+        # On a member, the exporter of the member has this port, and that of the transactions the next one.
+        port = host["settings"][job.port] + (job.name == "transaction" and "members" in host["functions"])
+        address = host["agent"] + job.path if job.path else f"{host['place']}:{port}"
         return {"targets": [address], "labels": {"cluster": layout["name"], "instance": host["name"]}}
 
     scrape = {

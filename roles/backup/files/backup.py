@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take, judge and record the backups of a repository host.
+"""Take, judge and record backups, on a repository host or on the primary.
 
     backup take 1-incr        take a backup to repository 1; resilience-backup@1-incr.service runs this
     backup ask 1-full         start that service now, for a person
@@ -65,6 +65,14 @@ def parser() -> argparse.ArgumentParser:
     return made
 
 
+def take(host: Host, repo: int, wanted: str) -> int:
+    """A standby only brings its catalogue up to date. It will need that after a promotion."""
+    if not host.requested(repo, wanted).exists() and (other := host.other_on_duty()):
+        print(f"{other} takes the backups; {host.take_in()} of them were new for this catalogue")
+        return 0
+    return CODES[host.take(repo, wanted)["verdict"]]
+
+
 def main(arguments: t.Sequence[str] | None = None) -> int:
     given = parser().parse_args(arguments)
     try:
@@ -83,7 +91,7 @@ def main(arguments: t.Sequence[str] | None = None) -> int:
         if repo not in host.descriptor["repos"]:
             raise InputError(f"this host has no repository {repo}", given=repo, possible=host.descriptor["repos"])
         if given.verb == "take":
-            return CODES[host.take(repo, wanted)["verdict"]]
+            return take(host, repo, wanted)
         if given.verb == "ask":
             answer = asked_backup.ask(host, repo, wanted, check=given.check)
         else:

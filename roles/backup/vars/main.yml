@@ -14,7 +14,8 @@ __backup_settings:
   options: []
   wait_seconds: "{{ backup_wait | float }}"
   timeout_seconds: "{{ backup_timeout | float }}"
-  from_standby: "{{ backup_from_standby | bool }}"
+  from_standby: "{{ backup_from_standby | bool and inventory_hostname == resilience_layout.repository_host }}"
+  takes_turns: "{{ resilience_layout.backup_hosts | length > 1 }}"
   trend: {low: "{{ backup_size_low | float }}", high: "{{ backup_size_high | float }}"}
   metrics: "{{ __backup_state }}/backups/{{ resilience_stanza }}"
   monitor_user: "{{ resilience_host.logins.monitor }}"

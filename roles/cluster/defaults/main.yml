@@ -4,15 +4,15 @@
 resilience_address: "{{ inventory_hostname }}"
 # Inventory group of the hosts that run PostgreSQL.
 resilience_members_group: members
-# Inventory group of the repository host.
+# Inventory group of the repository host. Without one, members write to pgbackrest_repositories.
 resilience_repositories_group: repositories
 # Inventory group of the hosts that applications connect to.
 resilience_gateways_group: gateways
 # Inventory group of the hosts that run the application.
 resilience_applications_group: applications
-# Inventory group of the hosts that watch the cluster as a client does.
+# Inventory group of the hosts that watch the cluster as a client does. Without any, the members do that.
 resilience_observers_group: observers
-# Inventory group of the etcd hosts. Only the engine patroni needs them.
+# Inventory group of the etcd hosts. Only the engine patroni needs them. A cluster of three members alone needs no such group.
 resilience_etcd_group: etcd
 # What promotes a standby when the primary is lost. manual: a person runs the playbook failover. patroni: Patroni does it.
 resilience_ha_engine: manual
@@ -45,8 +45,6 @@ resilience_objectives:
   retention_days: 30
 # Changes to the levels of severity, for example {sev1: {response_seconds: 600}}. docs/escalation.md shows all values.
 resilience_severities: {}
-# Whether the playbook site sets up Prometheus, Alertmanager and exporters. Without them, no one is paged.
-resilience_monitoring: false
 # Whether secrets are hidden in Ansible's output. Set it to false only to debug a lab.
 resilience_secure_logging: true
 # Major version of PostgreSQL. The default is the version in the host's system, or 0 if that is unknown.

@@ -31,7 +31,7 @@ argument_specs:
         type: str
         default: members
       resilience_repositories_group:
-        description: Inventory group of the repository host.
+        description: Inventory group of the repository host. Without one, members write to C(pgbackrest_repositories).
         type: str
         default: repositories
       resilience_gateways_group:
@@ -43,11 +43,11 @@ argument_specs:
         type: str
         default: applications
       resilience_observers_group:
-        description: Inventory group of the hosts that watch the cluster as a client does.
+        description: Inventory group of the hosts that watch the cluster as a client does. Without any, the members do that.
         type: str
         default: observers
       resilience_etcd_group:
-        description: Inventory group of the etcd hosts. Only the engine V(patroni) needs them.
+        description: Inventory group of the etcd hosts. Only the engine V(patroni) needs them. A cluster of three members alone needs no such group.
         type: str
         default: etcd
       resilience_ha_engine:
@@ -74,8 +74,14 @@ argument_specs:
       resilience_tls_ca:
         description: Certificate authority that signed the hosts' certificates, a file on the control node.
         type: path
+      resilience_tls_ca_key:
+        description:
+          - Private key of that authority, as text. Only the control node uses it.
+          - With it, a host without O(resilience_tls_cert) makes its own key, and gets a certificate that the playbook site renews.
+        type: str
+        no_log: true
       resilience_tls_cert:
-        description: Certificate of the host, a file on the control node.
+        description: Certificate of the host from your own authority, a file on the control node.
         type: path
       resilience_tls_key:
         description: Private key of the host, a file on the control node.
@@ -173,9 +179,9 @@ argument_specs:
         default: {}
       resilience_monitoring:
         description: >-
-          Whether the playbook site sets up Prometheus, Alertmanager and exporters. Without them, no one is paged.
+          Whether the playbook site sets up Prometheus, Alertmanager and exporters. Without them, no one is paged. By default, it does
+          if C(monitoring_receivers) is set.
         type: bool
-        default: false
       resilience_secure_logging:
         description: Whether secrets are hidden in Ansible's output. Set it to false only to debug a lab.
         type: bool

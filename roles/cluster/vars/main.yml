@@ -1,4 +1,15 @@
 ---
+# Whether the host makes its own key, and the control node signs its certificate.
+__resilience_issues: "{{ resilience_tls_ca_key is defined and not resilience_tls_cert | default('', true) }}"
+# Such a certificate is renewed once it has less than a year left. It is valid for more than two years.
+__resilience_renewal_seconds: "{{ 365 * 86400 }}"
+# All these certificates also have this name, so that one setting can verify any host of the cluster.
+__resilience_shared_name: "{{ resilience_cluster | string | hash('sha256') | regex_search('^.{16}') }}.resilience.internal"
+# Where this host connects as a client. Its own gateway comes first, because that one cannot be lost without it.
+__resilience_entrances: >-
+  {{ (resilience_layout.entrances | selectattr('name', '==', inventory_hostname) + resilience_layout.entrances) | unique }}
+# Repositories in mounted directories, which services must be allowed to write.
+__resilience_mounted: "{{ resilience_layout.repositories | selectattr('type', '==', 'posix') | map(attribute='path') }}"
 # Port of the members' health agents.
 __resilience_health_port: "{{ resilience_layout.hosts[resilience_layout.members | first | default(inventory_hostname)].settings.health_port }}"
 # Web address of the documentation, for links in alerts. By default, the responder of this observer serves it. Without a responder, links are
@@ -86,6 +97,8 @@ __resilience_places:
     - /etc/default/prometheus-blackbox-exporter
     - /etc/default/prometheus-node-exporter
     - /etc/default/prometheus-postgres-exporter
+    - /etc/default/prometheus-transaction-exporter
+    - /etc/systemd/system/prometheus-transaction-exporter.service
     - /etc/prometheus/alertmanager.yml
     - /etc/prometheus/blackbox.yml
     - /etc/prometheus/prometheus.yml
@@ -99,8 +112,9 @@ __resilience_ports:
         - "{{ resilience_patroni_unit }}"
   patroni:
     - {port: "{{ resilience_host.settings.patroni_rest_port }}", variable: patroni_rest_port, units: ["{{ resilience_patroni_unit }}"]}
-  pgbackrest:
-    - {port: "{{ resilience_host.settings.pgbackrest_port }}", variable: pgbackrest_port, units: [pgbackrest.service]}
+  pgbackrest: >-
+    {{ [{'port': resilience_host.settings.pgbackrest_port, 'variable': 'pgbackrest_port', 'units': ['pgbackrest.service']}]
+       if resilience_layout.repository_host else [] }}
   health:
     - port: "{{ resilience_host.settings.health_port }}"
       variable: health_port
@@ -113,8 +127,8 @@ __resilience_ports:
     - {port: "{{ resilience_host.settings.etcd_client_port }}", variable: etcd_client_port, units: [etcd.service]}
     - {port: "{{ resilience_host.settings.etcd_peer_port }}", variable: etcd_peer_port, units: [etcd.service]}
   monitoring: >-
-    {{ __resilience_monitoring_ports[: 1 if 'observers' not in resilience_host.functions else 4 if resilience_layout.observers | length == 2 else 3] }}
-# Each host has the first. Observers also have the next two, and a pair of observers has all.
+    {{ __resilience_monitoring_ports[: 1 if 'observers' not in resilience_host.functions else 4 if resilience_layout.observers | length > 1 else 3] }}
+# Each host has the first. Observers also have the next two, and each of several observers has all.
 __resilience_monitoring_ports:
   - {port: "{{ resilience_host.settings.monitoring_node_port }}", variable: monitoring_node_port, units: [prometheus-node-exporter.service]}
   - {port: "{{ resilience_host.settings.monitoring_prometheus_port }}", variable: monitoring_prometheus_port, units: [prometheus.service]}
@@ -141,7 +155,7 @@ __resilience_adopt_asked: "{{ resilience_adopt | default('', true) | string == r
 __resilience_speaker: "{{ ansible_play_hosts | select('in', groups[resilience_cluster]) | first }}"
 __resilience_adoptees: "{{ resilience_layout.members + resilience_layout.repository_hosts }}"
 # Hosts that keep the operator's settings and rules for new members.
-__resilience_keepers: "{{ resilience_layout.observers + resilience_layout.repository_hosts }}"
+__resilience_keepers: "{{ (resilience_layout.observers + resilience_layout.repository_hosts) | unique }}"
 # The options of the modules adoption and adoption_info.
 __resilience_adoptee:
   config_dir: "{{ resilience_host.postgresql.config }}"

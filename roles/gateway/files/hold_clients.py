@@ -6,6 +6,9 @@
 
     checks -> PgBouncer PAUSE -> NOTIFY the old primary -> wait for a new one behind HAProxy -> PgBouncer RESUME
 
+With several gateways, this program runs on each. They see each other's stage as ``application_name`` on the old
+primary: they pause when all are ready, and notify when all have paused.
+
 Runs on the gateway as systemd's unit resilience-hold, so it goes on if the Ansible job that started it is cancelled.
 Clients are released in every case: at the deadline by this program; if this program is killed, by ``--resume``, which
 the unit runs as ExecStopPost. Each step is recorded in a state file, which is replaced atomically.
@@ -14,6 +17,7 @@ the unit runs as ExecStopPost. Each step is recorded in a state file, which is r
 from __future__ import annotations
 
 import argparse
+import hashlib
 import json
 import os
 import socket
@@ -48,6 +52,9 @@ UNHURRIED_DEADLINE = 5.0
 #: For this many seconds, an ended unit tries to release its clients. systemd would kill it after 90 s (TimeoutStopSec).
 RELEASE_SECONDS = 60.0
 SLOWER_TIMES = 5
+#: Seconds that a gateway waits until all gateways are ready. No client is held meanwhile.
+GATHER_SECONDS = 45.0
+READY, PAUSED, GONE = "ready", "paused", "gone"
 
 
 class Refused(Exception):
@@ -204,6 +211,19 @@ class Cluster:
         )
         return int(row["n"])
 
+    def tell(self, token: str, stage: str) -> None:
+        """Show the other gateways this one's stage."""
+        self._ask_old("SELECT set_config('application_name', $1, false)", [_name_of(token) + stage])
+
+    def stages(self, token: str) -> list[str]:
+        """The stages of all gateways that take part, also of this one."""
+        row = self._ask_old(
+            "SELECT string_agg(split_part(application_name, ' ', 3), ' ') AS stages FROM pg_stat_activity"
+            " WHERE usename = session_user AND starts_with(application_name, $1)",
+            [_name_of(token)],
+        )
+        return [stage for stage in str(row["stages"] or "").split() if stage != GONE]
+
     def notify(self, token: str) -> None:
         self._holding = True
         self._ask_old("SELECT pg_notify($1, $2)", [CHANNEL, token])
@@ -240,6 +260,11 @@ class Cluster:
             if address in addresses:
                 return name
         return address
+
+
+def _name_of(token: str) -> str:
+    """An application_name has 63 bytes at most, and the old primary ends sessions without this prefix."""
+    return f"resilience-hold {hashlib.sha256(token.encode()).hexdigest()[:16]} "
 
 
 def _addresses(host: str) -> frozenset[str]:
@@ -297,6 +322,8 @@ class ClusterActs(t.Protocol):
     def call(self, name: str) -> None: ...
     def is_primary(self) -> bool: ...
     def listeners(self) -> int: ...
+    def tell(self, token: str, stage: str) -> None: ...
+    def stages(self, token: str) -> list[str]: ...
     def notify(self, token: str) -> None: ...
     def writable(self) -> str | None: ...
 
@@ -332,6 +359,54 @@ def guard(cluster: ClusterActs, old_primary: str) -> None:
         )
 
 
+@dataclass(frozen=True)
+class Gateways:
+    """The gateways that hold their clients together. A single one asks nothing."""
+
+    cluster: ClusterActs
+    token: str
+    count: int
+    now: t.Callable[[], float]
+    sleep: t.Callable[[float], None]
+
+    def gather(self) -> None:
+        """Wait until all gateways are ready, so that the clients of all wait equally long.
+
+        :raises Refused: a gateway is missing. No client was held.
+        """
+        try:
+            if self._await(READY, GATHER_SECONDS, lambda stages: len(stages) >= self.count):
+                return
+        except LineFailed as error:
+            raise Refused(f"the other gateways cannot be seen: {error}", "run this command again") from error
+        raise Refused(
+            f"not all {self.count} gateways were ready within {GATHER_SECONDS:g} s",
+            "read why on each gateway: journalctl --unit resilience-hold; then run this command again",
+        )
+
+    def have_paused(self, seconds: float) -> bool:
+        """Whether all gateways hold their clients. If not, another one may still have seen that they did."""
+        with suppress(LineFailed):
+            paused = [PAUSED] * self.count
+            if self._await(PAUSED, seconds, lambda stages: len(stages) < self.count or stages == paused) and (
+                self.count == 1 or self.cluster.stages(self.token) == paused
+            ):
+                return True
+            self.cluster.tell(self.token, GONE)
+        return False
+
+    def _await(self, own: str, seconds: float, is_over: t.Callable[[list[str]], bool]) -> bool:
+        if self.count == 1:
+            return True
+        self.cluster.tell(self.token, own)
+        end = self.now() + seconds
+        while not is_over(self.cluster.stages(self.token)):
+            if self.now() > end:
+                return False
+            self.sleep(LOOK_INTERVAL)
+        return True
+
+
 def hold(
     pooler: PoolerActs,
     cluster: ClusterActs,
@@ -340,6 +415,7 @@ def hold(
     deadline: float,
     pause_timeout: float,
     keep: t.Callable[[Record], None],
+    gateways: int = 1,
     now: t.Callable[[], float] = time.monotonic,
     sleep: t.Callable[[float], None] = time.sleep,
 ) -> Record:
@@ -350,6 +426,8 @@ def hold(
     :raises StillHeld: PgBouncer did not release the clients.
     """
     guard(cluster, record.old_primary)
+    together = Gateways(cluster, record.token, gateways, now, sleep)
+    together.gather()
     end = now() + deadline
     begin_ns = record.stamp("pause_asked")
     keep(record)
@@ -363,7 +441,10 @@ def hold(
         if not paused:
             raise _not_paused(pooler, pause_timeout)
         record.stamp("paused")
-        _move(cluster, record, end, keep, now, sleep)
+        if together.have_paused(pause_timeout + STEP_DEADLINE):
+            _move(together, record, end, keep)
+        else:
+            _await_primary(together, record, end, has_told=False)
     finally:
         try:
             pooler.resume()
@@ -386,30 +467,31 @@ def _not_paused(pooler: PoolerActs, pause_timeout: float) -> Refused:
     )
 
 
-def _move(
-    cluster: ClusterActs,
-    record: Record,
-    end: float,
-    keep: t.Callable[[Record], None],
-    now: t.Callable[[], float],
-    sleep: t.Callable[[float], None],
-) -> None:
+def _move(together: Gateways, record: Record, end: float, keep: t.Callable[[Record], None]) -> None:
     try:
-        cluster.notify(record.token)
+        together.cluster.notify(record.token)
     except LineFailed as error:
-        record.end(
-            "resumed_on_old_primary",
-            f"{record.old_primary} could not be told to stop: {error}",
-            f"make sure that PostgreSQL on {record.old_primary} accepts connections from this gateway",
-        )
-        return
+        # With several gateways, the word of another one may be the cause.
+        if together.count == 1:
+            record.end(
+                "resumed_on_old_primary",
+                f"{record.old_primary} could not be told to stop: {error}",
+                f"make sure that PostgreSQL on {record.old_primary} accepts connections from this gateway",
+            )
+            return
     record.stamp("notified")
     keep(record)
+    _await_primary(together, record, end, has_told=True)
+
+
+def _await_primary(together: Gateways, record: Record, end: float, *, has_told: bool) -> None:
+    """Wait until a new primary accepts writes, or until it is clear that the old one goes on."""
+    cluster, now = together.cluster, together.now
     leads_to: str | None = record.old_primary
     moving, unmoved = now(), 0
     while now() < end:
         leads_to = cluster.writable()
-        if leads_to != record.old_primary or not _serves_on(cluster, record.old_primary):
+        if leads_to != record.old_primary or not _serves_on(cluster, record.old_primary, has_told=has_told):
             moving, unmoved = now(), 0
         elif (unmoved := unmoved + 1) > UNMOVED_LOOKS and now() - moving > UNMOVED_SECONDS:
             break
@@ -418,8 +500,14 @@ def _move(
             record.stamp("writable")
             record.end("resumed_on_new_primary", f"{leads_to} is writable behind HAProxy")
             return
-        sleep(LOOK_INTERVAL)
-    if leads_to == record.old_primary:
+        together.sleep(LOOK_INTERVAL)
+    if leads_to != record.old_primary:
+        record.end(
+            "deadline",
+            "no writable server was seen behind HAProxy before the deadline",
+            "find the primary with the playbook detect; if there is none, run the playbook failover",
+        )
+    elif has_told:
         record.end(
             "resumed_on_old_primary",
             f"{record.old_primary} was told to stop, but still accepts writes",
@@ -427,16 +515,16 @@ def _move(
         )
     else:
         record.end(
-            "deadline",
-            "no writable server was seen behind HAProxy before the deadline",
-            "find the primary with the playbook detect; if there is none, run the playbook failover",
+            "resumed_on_old_primary",
+            "another gateway could not pause its clients",
+            "read why on the other gateways: journalctl --unit resilience-hold; then run this command again",
         )
 
 
-def _serves_on(cluster: ClusterActs, name: str) -> bool:
+def _serves_on(cluster: ClusterActs, name: str, *, has_told: bool) -> bool:
     """Whether the old primary is still primary, and no program on it is about to stop it."""
     try:
-        return cluster.listeners() == 0 and cluster.is_primary()
+        return (not has_told or cluster.listeners() == 0) and cluster.is_primary()
     except LineFailed:
         # A primary whose switchover stalls starts again, and that ends the first connection.
         with suppress(LineFailed):
@@ -515,8 +603,9 @@ def _parse(argv: t.Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--old-primary", default="", help="name of the member that is to stop")
     parser.add_argument("--deadline", type=float, default=15.0, help="seconds that clients are held at most")
     parser.add_argument("--pause-timeout", type=float, default=2.0, help="seconds for open transactions to end")
+    parser.add_argument("--gateways", type=int, default=1, help="how many gateways hold their clients together")
     parser.add_argument("--descriptor", default="/etc/fraiseql-resilience/gateway.json")
-    parser.add_argument("--state", default="/var/lib/fraiseql-resilience/hold.json")
+    parser.add_argument("--state", default="/var/lib/fraiseql-resilience-gateway/hold.json")
     return parser.parse_args(argv)
 
 
@@ -530,6 +619,7 @@ def _run(pooler: Pooler, cluster: Cluster, given: argparse.Namespace) -> Record:
             deadline=given.deadline,
             pause_timeout=given.pause_timeout,
             keep=lambda state: write_state(given.state, state),
+            gateways=given.gateways,
         )
     except Refused as refusal:
         record.blockers = refusal.blockers
@@ -572,7 +662,7 @@ def main(argv: t.Sequence[str] | None = None) -> int:
         return 0
     record = _run(pooler, cluster, given)
     write_state(given.state, record)
-    print(f"{record.outcome}: {record.reason}", file=sys.stderr)
+    print(f"{record.outcome}: {record.reason}", *record.blockers, file=sys.stderr)
     return 0 if record.outcome == "resumed_on_new_primary" else 1
 
 

@@ -9,7 +9,7 @@
     files:
       - {dest: /etc/fraiseql-resilience, directory: true, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience, directory: true, mode: "0755"}
-      - {dest: /var/lib/fraiseql-resilience, directory: true, mode: "0755"}
+      - {dest: /var/lib/fraiseql-resilience-gateway, directory: true, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/timed_line.py, copy: ../../../plugins/module_utils/core/timed_line.py}
       - {dest: /usr/local/lib/fraiseql-resilience/hold_clients.py, copy: hold_clients.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/try_haproxy.py, copy: try_haproxy.py, mode: "0755"}

@@ -29,7 +29,7 @@ __health_login:
   sslmode: require
 # Hosts that only run the application may have no certificate, and no access to the other agents.
 __health_is_ours: "{{ __health_is_member or __health_is_gateway or __health_is_observer }}"
-__health_store: "{{ resilience_layout.repositories | selectattr('repo', '==', 2) | first | default({}) }}"
+__health_store: "{{ resilience_layout.repositories | selectattr('type', '==', 's3') | first | default({}) }}"
 # The default checks, and which hosts get them. A later check replaces an earlier one of the same name.
 __health_defaults:
   - wanted: true
@@ -103,7 +103,7 @@ __health_through_gateways:
   kind: heartbeat
   record: /var/lib/fraiseql-resilience/availability
   baseline: "{{ __health_latencies and __health_latencies ~ 'heartbeat' }}"
-  host: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.gateways, '{address}') | join(',') }}"
+  host: "{{ __resilience_entrances | map(attribute='address') | join(',') }}"
   port: "{{ resilience_layout.hosts[resilience_layout.gateway].settings.gateway_port }}"
 __health_checks: >-
   {{ __health_defaults | selectattr('wanted') | map(attribute='checks') | combine | combine(health_checks, recursive=true)

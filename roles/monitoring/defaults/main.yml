@@ -22,11 +22,11 @@ monitoring_verification_age_seconds: {"1": 129600, "2": 777600}
 monitoring_prometheus_port: 9090
 # TCP port of Alertmanager on observers.
 monitoring_alertmanager_port: 9093
-# TCP port on which the Alertmanagers of two observers reach each other, so that people get each alert once. With 0, they get it twice.
+# TCP port on which the Alertmanagers of the observers reach each other, so that people get each alert once. With 0, they get it twice.
 monitoring_gossip_port: 9094
 # TCP port of the blackbox exporter on observers, on the loopback address.
 monitoring_blackbox_port: 9115
 # TCP port of the node exporter on every host.
 monitoring_node_port: 9100
-# TCP port of the PostgreSQL exporter on members and observers.
+# TCP port of the PostgreSQL exporter on members and observers. A host that is both also uses the next port.
 monitoring_postgres_port: 9187

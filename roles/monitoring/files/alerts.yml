@@ -634,7 +634,11 @@ groups:
           next: Take one with the playbook backup and -e resilience_backup_type=full. See also BackupOld.
           runbook_url: docs/alerts.md#fullbackupold
       - alert: VerificationFailed
-        expr: max by (cluster, stanza, repo, level) (resilience_verification_last_verdict{verdict="failed"}) == 1
+        # Members take turns, so a newer result of another host counts instead.
+        expr: >-
+          max by (cluster, stanza, repo, level) (resilience_verification_last_verdict{verdict="failed"}
+          unless on (cluster, instance, repo, level) (resilience_verification_last_run_timestamp_seconds < on (cluster, repo, level)
+          group_left () max by (cluster, repo, level) (resilience_verification_last_run_timestamp_seconds))) == 1
         labels: {severity: sev1, class: data}
         annotations:
           summary: >-
@@ -646,7 +650,10 @@ groups:
             repository now, then take a full backup.
           runbook_url: docs/alerts.md#verificationfailed
       - alert: VerificationUnknown
-        expr: max by (cluster, stanza, repo, level) (resilience_verification_last_verdict{verdict="unknown"}) == 1
+        expr: >-
+          max by (cluster, stanza, repo, level) (resilience_verification_last_verdict{verdict="unknown"}
+          unless on (cluster, instance, repo, level) (resilience_verification_last_run_timestamp_seconds < on (cluster, repo, level)
+          group_left () max by (cluster, repo, level) (resilience_verification_last_run_timestamp_seconds))) == 1
         labels: {severity: sev3, class: data}
         annotations:
           summary: >-
@@ -992,7 +999,8 @@ groups:
       - alert: JobMissing
         expr: >-
           absent(up{job="node"}) or absent(up{job="postgresql"}) or absent(up{job="transaction"}) or
-          absent(up{job="primary"}) or absent(up{job="ready"}) or absent(up{job="gateway"}) or absent(up{job="haproxy"}) or
+          absent(up{job="primary"}) or absent(up{job="ready"}) or
+          ((absent(up{job="gateway"}) or absent(up{job="haproxy"})) unless on () (resilience:objective_gateways == 0)) or
           absent(up{job="health"}) or absent(up{job="certificate"}) or absent(up{job="alertmanager"}) or
           absent(up{job="prometheus"})
         for: 1m

@@ -85,7 +85,7 @@ argument_specs:
       monitoring_watchdog_url:
         description:
           - Webhook outside this site that gets a message every minute, and pages when the messages stop.
-          - Required on observers. The address is often a secret.
+          - Without it, the playbook status warns. The address is often a secret.
         type: str
         no_log: true
       monitoring_people_ca:
@@ -129,8 +129,8 @@ argument_specs:
         default: 9093
       monitoring_gossip_port:
         description:
-          - TCP port on which the Alertmanagers of two observers reach each other, so that people get each alert once.
-          - With V(0), people get each alert twice. With more than two observers, each observer sends every alert.
+          - TCP port on which the Alertmanagers of the observers reach each other, so that people get each alert once.
+          - With V(0), people get each alert twice. More than two observers need the certificates that the role tls issues.
         type: int
         default: 9094
       monitoring_blackbox_port:
@@ -142,6 +142,6 @@ argument_specs:
         type: int
         default: 9100
       monitoring_postgres_port:
-        description: TCP port of the PostgreSQL exporter on members and observers.
+        description: TCP port of the PostgreSQL exporter on members and observers. A host that is both also uses the next port.
         type: int
         default: 9187

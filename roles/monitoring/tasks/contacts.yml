@@ -2,9 +2,9 @@
 # For the playbook exercise. Needs: __monitoring_contacts, the name of each person's receiver. Registers: resilience_contacted.
 - name: contacts | Check that each contact's receiver exists
   fraiseql.resilience.require:
-    that: __monitoring_unknown | length == 0 and resilience_monitoring | bool
+    that: __monitoring_unknown | length == 0 and resilience_layout.monitoring
     message: >-
-      {{ 'The continuity plan names receivers that do not exist: ' ~ __monitoring_unknown | join(', ') if resilience_monitoring | bool
+      {{ 'The continuity plan names receivers that do not exist: ' ~ __monitoring_unknown | join(', ') if resilience_layout.monitoring
          else 'The continuity plan names receivers, but resilience_monitoring is false' }}
     kind: input
     next_step: correct the plan, or set resilience_monitoring and the names in monitoring_receivers
@@ -13,11 +13,11 @@
 
 - name: contacts | Send a DRILL message to each contact, and wait for the answers
   fraiseql.resilience.contact_trial:
-    # The first trial is the watchdog's.
+    # The receivers' trials follow that of a watchdog.
     contacts: >-
       {%- set found, names = [], monitoring_receivers | map(attribute='name', default='') | list -%}
       {%- for person, receiver in __monitoring_contacts.items() -%}
-      {%- set trial = __monitoring_alertmanager.trials[names.index(receiver) + 1] -%}
+      {%- set trial = __monitoring_alertmanager.trials[names.index(receiver) - names | length] -%}
       {%- set _ = found.append({'name': person, 'severity': trial.severity, 'part': trial.part, 'config': trial.config}) -%}
       {%- endfor -%}
       {{ found }}

@@ -32,4 +32,4 @@
   fraiseql.resilience.shell_info:
     cmd: getent ahosts {{ resilience_address | quote }} | head -n 1 | cut -d ' ' -f 1
   register: __monitoring_own
-  when: __monitoring_is_observer | bool and resilience_layout.observers | length == 2
+  when: __monitoring_is_observer | bool and resilience_layout.observers | length > 1

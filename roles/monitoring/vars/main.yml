@@ -1,19 +1,21 @@
 ---
 __monitoring_is_observer: "{{ 'observers' in resilience_host.functions }}"
 __monitoring_is_member: "{{ 'members' in resilience_host.functions }}"
-# The gateway for the test transactions.
-__monitoring_gateway: "{{ resilience_layout.hosts[resilience_layout.gateway] }}"
-# Units on this host. Each one has the name of its Debian package.
-__monitoring_units: "{{ resilience_host.packages.monitoring }}"
+# A member that also observes needs two exporters. Debian's unit runs that of the member.
+__monitoring_is_both: "{{ __monitoring_is_observer and __monitoring_is_member }}"
+# Where the test transactions go. Without a gateway, each member tests itself, and the primary's result counts.
+__monitoring_gateway: "{{ __resilience_entrances | first }}"
+# Units on this host. Most have the name of their Debian package.
+__monitoring_units: "{{ resilience_host.packages.monitoring + (['prometheus-transaction-exporter'] if __monitoring_is_both else []) }}"
 # Default collectors of the PostgreSQL exporter. They are switched off, because no alert uses them. Their names differ between its
 # versions, and it does not start with a name that it does not know.
 __monitoring_collectors: >-
   {{ __monitoring_exporter.stdout | default('') | regex_findall('(\w+)\s+collector\s+\(default:\s+enabled\)') }}
 # What the exporter connects to: on members, the local socket; on observers, the gateway, as the probe's role.
-__monitoring_source: "{{ __monitoring_source_of_observer if __monitoring_is_observer else __monitoring_source_of_member }}"
+__monitoring_source: "{{ __monitoring_source_of_member if __monitoring_is_member else __monitoring_source_of_observer }}"
 __monitoring_source_of_observer: "postgresql://{{ resilience_host.logins.probe | urlencode }}:\
   {{ resilience_probe_password | urlencode | replace('/', '%2F') }}@{{ __monitoring_gateway.place }}:\
-  {{ __monitoring_gateway.settings.gateway_port }}/{{ resilience_probe_database | urlencode }}\
+  {{ __monitoring_gateway.port }}/{{ resilience_probe_database | urlencode }}\
   ?sslmode=verify-full&connect_timeout=2&sslrootcert={{ resilience_host.tls.ca }}"
 __monitoring_source_of_member: "postgresql://{{ resilience_host.logins.monitor | urlencode }}:\
   {{ resilience_monitor_password | urlencode | replace('/', '%2F') }}@/postgres\
@@ -23,7 +25,8 @@ __monitoring_files: >-
   {{ __monitoring_files_of_units + __monitoring_files_of_hosts
      + (__monitoring_files_of_postgres if (__monitoring_is_member or __monitoring_is_observer) else [])
      + (__monitoring_files_of_observers if __monitoring_is_observer else [])
-     + (__monitoring_files_of_partners if __monitoring_is_observer and __monitoring_partner else []) }}
+     + (__monitoring_files_of_both if __monitoring_is_both else [])
+     + (__monitoring_files_of_partners if __monitoring_is_observer and __monitoring_partners else []) }}
 # The same files for the module files. In check mode, the group prometheus may not exist yet, because a package creates it.
 __monitoring_placed: >-
   {%- set placed = [{'dest': '/etc/prometheus', 'directory': true, 'mode': '0755'}] -%}
@@ -66,14 +69,39 @@ __monitoring_files_of_hosts:
 __monitoring_files_of_postgres:
   - dest: /etc/prometheus/resilience-queries.yml
     unit: prometheus-postgres-exporter
-    text: "{{ lookup('ansible.builtin.file', 'transaction_queries.yml' if __monitoring_is_observer else 'member_queries.yml') }}\n"
+    text: "{{ lookup('ansible.builtin.file', 'member_queries.yml' if __monitoring_is_member else 'transaction_queries.yml') }}\n"
   - dest: /etc/default/prometheus-postgres-exporter
     unit: prometheus-postgres-exporter
     mode: "0600"
     text: |
       # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
       DATA_SOURCE_NAME='{{ __monitoring_source }}'
-      ARGS='{{ __monitoring_args_postgres | join(' ') }}'
+      ARGS='{{ __monitoring_args_postgres | join(' ') | format(monitoring_postgres_port, 'queries') }}'
+__monitoring_files_of_both:
+  - dest: /etc/prometheus/resilience-transaction.yml
+    unit: prometheus-transaction-exporter
+    text: "{{ lookup('ansible.builtin.file', 'transaction_queries.yml') }}\n"
+  - dest: /etc/default/prometheus-transaction-exporter
+    unit: prometheus-transaction-exporter
+    mode: "0600"
+    text: |
+      # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
+      DATA_SOURCE_NAME='{{ __monitoring_source_of_observer }}'
+      ARGS='{{ __monitoring_args_postgres | join(' ') | format(monitoring_postgres_port | int + 1, 'transaction') }}'
+  - dest: /etc/systemd/system/prometheus-transaction-exporter.service
+    unit: prometheus-transaction-exporter
+    text: |
+      # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
+      [Unit]
+      Description=Test transactions for Prometheus
+      [Service]
+      User=prometheus
+      EnvironmentFile=/etc/default/prometheus-transaction-exporter
+      ExecStart=/usr/bin/prometheus-postgres-exporter $ARGS
+      Restart=on-failure
+      {{ [] | fraiseql.resilience.sandbox }}
+      [Install]
+      WantedBy=multi-user.target
 __monitoring_files_of_observers:
   - dest: /etc/prometheus/resilience-web-people.yml
     unit: prometheus
@@ -159,9 +187,10 @@ __monitoring_args_node:
   - --collector.systemd.enable-restarts-metrics
   # Debian also excludes /mnt and /media, where a site may have its database.
   - --collector.filesystem.mount-points-exclude=^/(dev|proc|run|sys|var/lib/(docker|containers/storage)/.+)($|/)
+# Needs the port, and the name of the file with the queries.
 __monitoring_args_postgres: >-
-  {{ ['--web.listen-address=' ~ resilience_host.place ~ ':' ~ monitoring_postgres_port, '--web.config.file=/etc/prometheus/resilience-web.yml',
-      '--disable-default-metrics', '--disable-settings-metrics', '--extend.query-path=/etc/prometheus/resilience-queries.yml']
+  {{ ['--web.listen-address=' ~ resilience_host.place ~ ':%s', '--web.config.file=/etc/prometheus/resilience-web.yml',
+      '--disable-default-metrics', '--disable-settings-metrics', '--extend.query-path=/etc/prometheus/resilience-%s.yml']
      + __monitoring_collectors | map('regex_replace', '^', '--no-collector.') | list }}
 __monitoring_args_prometheus:
   - --config.file=/etc/prometheus/prometheus.yml
@@ -177,16 +206,17 @@ __monitoring_args_alertmanager:
   - --web.config.file=/etc/prometheus/resilience-web.yml
   # How often Alertmanager saves silences and sent notifications. After a crash, it pages again for alerts since the last save.
   - --data.maintenance-interval=10s
-  - "--cluster.listen-address={{ __monitoring_gossip if __monitoring_partner else '' }}"
-# The Alertmanagers of two observers form a cluster, which sends each alert once. With three observers, this does not work: Alertmanager
-# 0.28 and older expect the same name in the certificates of all other observers.
-__monitoring_partner: >-
-  {{ resilience_layout.observers | difference([inventory_hostname]) | first
-     if resilience_layout.observers | length == 2 and __monitoring_own.stdout | default('') and monitoring_gossip_port | int > 0 else '' }}
-__monitoring_partner_address: "{{ resilience_layout.hosts[__monitoring_partner].address }}"
+  - "--cluster.listen-address={{ __monitoring_gossip if __monitoring_partners else '' }}"
+# The Alertmanagers of the observers form a cluster, which sends each alert once. Alertmanager 0.28 and older expect the same name in the
+# certificates of all partners. So more than two observers need the certificates that the role tls issues.
+__monitoring_partners: >-
+  {{ resilience_layout.observers | reject('==', inventory_hostname)
+     if (resilience_layout.observers | length == 2 or __resilience_issues) and __monitoring_own.stdout | default('')
+     and monitoring_gossip_port | int > 0 else [] }}
+__monitoring_partner_address: "{{ __resilience_shared_name if __resilience_issues else resilience_layout.hosts[__monitoring_partners[0]].address }}"
 __monitoring_gossip: >-
   {{ __monitoring_own.stdout | regex_replace('^(.*:.*)$', '[\1]') }}:{{ monitoring_gossip_port }}
-  --cluster.peer={{ resilience_layout | fraiseql.resilience.of_hosts([__monitoring_partner], '{place}:{monitoring_gossip_port}') | first }}
+  {{ resilience_layout | fraiseql.resilience.of_hosts(__monitoring_partners, '--cluster.peer={place}:{monitoring_gossip_port}') | join(' ') }}
   --cluster.tls-config=/etc/prometheus/resilience-gossip.yml
 __monitoring_files_of_partners:
   - dest: /etc/prometheus/resilience-gossip.yml

@@ -4,8 +4,8 @@
     files:
       - {dest: /etc/fraiseql-resilience, directory: true, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience, directory: true, mode: "0755"}
-      - {dest: /var/lib/fraiseql-resilience, directory: true, mode: "0755"}
-      - {dest: /var/lib/fraiseql-resilience/probe, directory: true, mode: "0755"}
+      - {dest: /var/lib/fraiseql-resilience, directory: true, owner: "{{ __observer_owner }}", group: "{{ __observer_owner }}", mode: "0755"}
+      - {dest: /var/lib/fraiseql-resilience-probe, directory: true, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/probe.py, copy: probe.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/api_probe.py, copy: api_probe.py, mode: "0755"}
       - {dest: /etc/systemd/system/resilience-probe@.service, template: "resilience-probe@.service.j2"}

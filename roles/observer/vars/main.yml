@@ -1,6 +1,10 @@
 ---
 # Operating system user of the probes.
 __observer_user: resilience-probe
+# Owner of /var/lib/fraiseql-resilience. PostgreSQL and pgBackRest write there if they run on this host.
+__observer_owner: >-
+  {{ 'postgres' if 'members' in resilience_host.functions
+     else resilience_host.settings.pgbackrest_user if 'repositories' in resilience_host.functions else 'root' }}
 # Describes the cluster for programs and modules on this host (/etc/fraiseql-resilience/observer.json).
 __observer_descriptor:
   cluster: "{{ resilience_cluster }}"
@@ -8,9 +12,11 @@ __observer_descriptor:
     {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members | sort,
          name='name', address='address', port='resilience_postgresql_port', region='region', ssh_port='ssh_port') }}
   receivers: "{{ resilience_layout.receivers | map(attribute='name') }}"
+  # libpq tries these in their order.
   gateway:
-    host: "{{ resilience_layout.hosts[resilience_layout.gateway].address }}"
-    port: "{{ resilience_layout.hosts[resilience_layout.gateway].settings.gateway_port }}"
+    host: "{{ __resilience_entrances | map(attribute='address') | join(',') }}"
+    port: "{{ __resilience_entrances | map(attribute='port') | join(',') if __resilience_entrances[1:] else __resilience_entrances[0].port }}"
+    sessions: "{{ 'any' if resilience_layout.gateways else 'primary' }}"
     database: "{{ resilience_probe_database }}"
     sslmode: "{{ observer_gateway_sslmode }}"
   patroni: >-

@@ -9,24 +9,9 @@ pgbackrest_repo1_encrypted: true
 pgbackrest_serving_generation: "{{ resilience_cipher_generation }}"
 # Whether this host may switch to another generation of the key. Only the playbook rotate_repository_key sets it.
 pgbackrest_switch_allowed: false
-# Host name of the object store for repository 2, as in its certificate. Empty means that there is no repository 2.
-pgbackrest_s3_endpoint: ""
-# TCP port of the object store.
-pgbackrest_s3_port: 443
-# Bucket of repository 2.
-pgbackrest_s3_bucket: ""
-# Region of the bucket.
-pgbackrest_s3_region: us-east-1
-# Whether requests contain the bucket in the path or in the host name.
-pgbackrest_s3_uri_style: path
-# Authority of the object store's certificate, a file on the managed host. Empty means the system's authorities.
-pgbackrest_s3_ca_file: "{{ resilience_host.tls.ca }}"
-# Directory of repository 2 within the bucket.
-pgbackrest_repo2_path: /pgbackrest
-# Access key of repository 2. Required with pgbackrest_s3_endpoint.
-# pgbackrest_s3_key: ...
-# Secret of that key. Required with pgbackrest_s3_endpoint.
-# pgbackrest_s3_key_secret: ...
+# The stores for backups and WAL, beside the repository host or without one: s3, azure, gcs, sftp, or posix for a mounted directory. For
+# example [{type: s3, endpoint: s3.example.org, bucket: backups, key: ..., secret: ...}]. docs/repositories.md lists all fields.
+pgbackrest_repositories: []
 # Addresses that the pgBackRest TLS server listens on.
 pgbackrest_listen_address: "*"
 # TCP port of the pgBackRest TLS server.

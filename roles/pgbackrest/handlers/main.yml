@@ -3,14 +3,14 @@
   fraiseql.resilience.units:
     names: [pgbackrest.service]
     state: restarted
-  when: not ansible_check_mode
+  when: __pgbackrest_serves | bool and not ansible_check_mode
 
 # The server loads its certificate, authority and permissions again. Running commands continue.
 - name: Reload the pgBackRest server
   fraiseql.resilience.units:
     names: [pgbackrest.service]
     state: reloaded
-  when: not ansible_check_mode
+  when: __pgbackrest_serves | bool and not ansible_check_mode
 
 - name: Restart pg_receivewal
   fraiseql.resilience.units:

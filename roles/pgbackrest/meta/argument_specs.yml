@@ -40,47 +40,67 @@ argument_specs:
           - Only the playbook C(rotate_repository_key) sets it.
         type: bool
         default: false
-      pgbackrest_s3_endpoint:
-        description: >-
-          Host name of the object store for repository 2, as in its certificate. Empty means that there is no
-          repository 2.
-        type: str
-        default: ""
-      pgbackrest_s3_port:
-        description: TCP port of the object store.
-        type: int
-        default: 443
-      pgbackrest_s3_bucket:
-        description: Bucket of repository 2.
-        type: str
-        default: ""
-      pgbackrest_s3_region:
-        description: Region of the bucket.
-        type: str
-        default: us-east-1
-      pgbackrest_s3_uri_style:
-        description: Whether requests contain the bucket in the path or in the host name.
-        type: str
-        choices: [path, host]
-        default: path
-      pgbackrest_s3_ca_file:
-        description: >-
-          Authority of the object store's certificate, a file on the managed host. Empty means the system's
-          authorities.
-        type: str
-        default: "{{ resilience_host.tls.ca }}"
-      pgbackrest_repo2_path:
-        description: Directory of repository 2 within the bucket.
-        type: str
-        default: /pgbackrest
-      pgbackrest_s3_key:
-        description: Access key of repository 2. Required with pgbackrest_s3_endpoint.
-        type: str
-        no_log: true
-      pgbackrest_s3_key_secret:
-        description: Secret of that key. Required with pgbackrest_s3_endpoint.
-        type: str
-        no_log: true
+      pgbackrest_repositories:
+        description:
+          - The stores for backups and WAL. A cluster has one or two repositories, and its repository host is one of them.
+          - The repository host is repository 1. The stores get the next numbers, in this order.
+        type: list
+        elements: dict
+        default: []
+        options:
+          type:
+            description: Kind of the store. V(posix) is a directory that all members have mounted.
+            type: str
+            choices: [s3, azure, gcs, sftp, posix]
+            required: true
+          path:
+            description: Directory in the store. In a bucket or container, V(/pgbackrest) by default.
+            type: str
+          endpoint:
+            description: Host name of the store, as in its certificate.
+            type: str
+          port:
+            description: TCP port of the store. By default 443, and 22 for V(sftp).
+            type: int
+          ca_file:
+            description: Authority of the store's certificate, a file on the managed hosts. By default the system's authorities.
+            type: str
+          bucket:
+            description: Bucket, for V(s3) and V(gcs).
+            type: str
+          region:
+            description: Region of the bucket, for V(s3). By default V(us-east-1).
+            type: str
+          uri_style:
+            description: Whether requests have the bucket in the path or in the host name. By default V(path) for V(s3).
+            type: str
+            choices: [path, host]
+          account:
+            description: Storage account, for V(azure).
+            type: str
+          container:
+            description: Container, for V(azure).
+            type: str
+          key:
+            description: Access key, for V(s3).
+            type: str
+            no_log: true
+          secret:
+            description: Secret of that key. For V(azure), the shared key or the SAS token.
+            type: str
+            no_log: true
+          key_type:
+            description: As in pgBackRest. V(auto) uses the host's own role instead of a key.
+            type: str
+          key_file:
+            description: A file on the managed hosts. For V(gcs), the service account's key. For V(sftp), the private SSH key.
+            type: str
+          user:
+            description: User that logs in, for V(sftp).
+            type: str
+          known_hosts:
+            description: File on the managed hosts with the server's key, for V(sftp). By default that of the user postgres.
+            type: str
       pgbackrest_listen_address:
         description: Addresses that the pgBackRest TLS server listens on.
         type: str

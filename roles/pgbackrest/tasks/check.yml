@@ -14,4 +14,4 @@
   until: __pgbackrest_ping.rc == 0
   retries: 5
   delay: 1
-  when: not ansible_check_mode
+  when: __pgbackrest_serves | bool and not ansible_check_mode

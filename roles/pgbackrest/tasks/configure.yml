@@ -67,11 +67,11 @@
       - {dest: "{{ __pgbackrest_library }}/restore_wal.py", copy: restore_wal.py, mode: "0755"}
   when: not __pgbackrest_is_repository | bool
 
-- name: configure | Write the list of repositories on the repository host
+- name: configure | Write the list of repositories on hosts that take backups
   fraiseql.resilience.files:
     files:
       - {dest: /etc/fraiseql-resilience/repository.json, template: repository.json.j2}
-  when: __pgbackrest_is_repository | bool
+  when: __pgbackrest_backs_up | bool
   notify: "{{ ['Restart pg_receivewal'] if __pgbackrest_receives | bool else [] }}"
 
 - name: configure | Configure pg_receivewal

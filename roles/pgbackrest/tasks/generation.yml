@@ -4,7 +4,7 @@
   fraiseql.resilience.shell_info:
     cmd: |
       # A new host has the example file of Debian's package, which uses no key.
-      grep --quiet --no-messages '^tls-server-' /etc/pgbackrest.conf || exit 0
+      grep --quiet --no-messages -e '^tls-server-' -e '^# Serves generation' /etc/pgbackrest.conf || exit 0
       found=$(sed -n 's/^# Serves generation \([0-9]*\) of the key$/\1/p' /etc/pgbackrest.conf)
       echo "${found:-1}"
   register: __pgbackrest_told

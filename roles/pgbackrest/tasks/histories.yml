@@ -5,7 +5,7 @@
     stanza: "{{ resilience_stanza }}"
     user: "{{ pgbackrest_user }}"
     read_wal: false
-  delegate_to: "{{ resilience_layout.repository_host }}"
+  delegate_to: "{{ resilience_layout.repository_host or inventory_hostname }}"
   register: __pgbackrest_window
 
 - name: histories | Copy missing timeline history files to each repository

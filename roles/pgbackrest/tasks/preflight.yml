@@ -31,16 +31,6 @@
       run the playbook rotate_repository_key
     next_playbook: rotate_repository_key
 
-- name: preflight | Check that the variables of repository 2 are complete
-  fraiseql.resilience.require:
-    that:
-      - pgbackrest_s3_bucket | length > 0
-      - pgbackrest_s3_key is defined
-      - pgbackrest_s3_key_secret is defined
-    message: pgbackrest_s3_endpoint is set, so pgbackrest_s3_bucket, pgbackrest_s3_key and pgbackrest_s3_key_secret must be set too
-    kind: input
-  when: 2 in resilience_layout.repos
-
 - name: preflight | Check that pgbackrest_receiver_limit_mb is high enough
   fraiseql.resilience.require:
     that: pgbackrest_receiver_limit_mb | int >= 2 * pgbackrest_receiver_keep_mb | int

@@ -1,5 +1,5 @@
 ---
-# Runs on the repository host, after a primary has started. Check mode skips what needs an installed pgBackRest or an existing stanza.
+# Runs on the repository host, or else on the primary, after that has started. Check mode skips what needs an installed pgBackRest or an existing stanza.
 - name: stanza | Create the stanza and wait until WAL reaches each repository
   fraiseql.resilience.pgbackrest_stanza:
     stanza: "{{ resilience_stanza }}"

@@ -12,14 +12,14 @@
   loop: "{{ resilience_layout.repository_hosts }}"
   register: __pgbackrest_on_host
 
-- name: unused | Ask the object store
-  when: 2 in resilience_layout.repos and not ansible_check_mode
+- name: unused | Ask the stores
+  when: __pgbackrest_stores | length > 0 and not ansible_check_mode
   block:
     - name: unused | Install pgBackRest
       ansible.builtin.import_tasks: install.yml
 
     # The host has no configuration yet. pgBackRest gets one through a pipe of its own user, so that no file and no argument has the key.
-    - name: unused | Look for backups in the object store
+    - name: unused | Look for backups in each store
       ansible.builtin.command:
         argv:
           - runuser
@@ -39,22 +39,25 @@
         stdin: |
           [global]
           io-timeout={{ pgbackrest_io_timeout }}
-          {{ lookup('ansible.builtin.template', 'store.conf.j2', template_vars={'repo': 1, 'suffix': ''}) }}
+          {{ lookup('ansible.builtin.template', 'store.conf.j2', template_vars={'store': __pgbackrest_stores[item], 'repo': 1, 'suffix': ''}) }}
+      loop: "{{ __pgbackrest_stores | list }}"
       register: __pgbackrest_in_store
       changed_when: false
       failed_when: false
       no_log: "{{ resilience_secure_logging | bool }}"
 
-    - name: unused | Check that the object store answers
+    - name: unused | Check that each store answers
       fraiseql.resilience.require:
-        that: __pgbackrest_in_store.rc | default(1) == 0
+        that: __pgbackrest_unread | length == 0
         message: >-
-          The object store {{ pgbackrest_s3_endpoint }} cannot be read, so it is unknown whether it has backups of {{ resilience_cluster }}:
-          {{ __pgbackrest_in_store.stderr_lines | default([]) | first | default('it gave no answer within 60 s') }}
+          Repository {{ __pgbackrest_unread[0].item | default('') }} cannot be read, so it is unknown whether it has backups of
+          {{ resilience_cluster }}: {{ __pgbackrest_unread[0].stderr_lines[0] | default('it gave no answer within 60 s') }}
         next_step: >-
-          make sure that the object store answers, and check the variables pgbackrest_s3_*. Then run the same command again. If the cluster
-          has lost its hosts, run the playbook restore instead
+          make sure that the store answers, and check pgbackrest_repositories. Then run the same command again. If the cluster has lost its
+          hosts, run the playbook restore instead
         next_variables: {}
+      vars:
+        __pgbackrest_unread: "{{ __pgbackrest_in_store.results | selectattr('rc') }}"
 
 - name: unused | Check that no backups exist before a new cluster is created
   fraiseql.resilience.require:
@@ -69,4 +72,4 @@
   vars:
     __pgbackrest_holders: >-
       {{ (['the repository'] if __pgbackrest_on_host.results | selectattr('stdout') | list else [])
-         + (['the object store'] if __pgbackrest_in_store.stdout | default('') else []) }}
+         + (['the store'] if __pgbackrest_in_store.results | default([]) | map(attribute='stdout', default='') | select | list else []) }}

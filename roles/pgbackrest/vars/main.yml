@@ -1,5 +1,12 @@
 ---
 __pgbackrest_is_repository: "{{ 'repositories' in resilience_host.functions }}"
+__pgbackrest_backs_up: "{{ inventory_hostname in resilience_layout.backup_hosts }}"
+# Members and a repository host reach each other through pgBackRest's TLS servers. A store needs none.
+__pgbackrest_serves: "{{ resilience_layout.repository_host | length > 0 }}"
+# The options of each store, by the number of its repository.
+__pgbackrest_stores: >-
+  {{ dict(resilience_layout.repos[resilience_layout.repository_hosts | length :]
+          | zip(pgbackrest_repositories | map('fraiseql.resilience.store_options'))) }}
 __pgbackrest_receives: "{{ inventory_hostname in resilience_layout.receivers | map(attribute='host') }}"
 __pgbackrest_library: /usr/local/lib/fraiseql-resilience
 __pgbackrest_received: /var/lib/fraiseql-resilience/received-wal

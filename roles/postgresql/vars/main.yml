@@ -154,7 +154,7 @@ __postgresql_restarts: >-
 __postgresql_border: "# The lines below are yours. The playbook site does not change them."
 __postgresql_newline: "\n"
 # The hosts that keep what new members inherit.
-__postgresql_keepers: "{{ __resilience_keepers | unique }}"
+__postgresql_keepers: "{{ __resilience_keepers }}"
 # The operator's values of managed settings in an adopted cluster. A variable in the inventory replaces such a value.
 __postgresql_kept: >-
   {%- set variables = {

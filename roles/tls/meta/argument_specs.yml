@@ -5,6 +5,7 @@ argument_specs:
     description:
       - Installs the host's certificate, its key and the certificate authority for all services of the collection.
       - resilience_tls_ca, resilience_tls_cert and resilience_tls_key name the files on the control node.
+      - With resilience_tls_ca_key instead of the last two, the host makes its own key, and the role issues and renews its certificate.
     author: FraiseQL contributors
     version_added: 0.1.0
     options:

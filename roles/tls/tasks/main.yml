@@ -3,13 +3,14 @@
   fraiseql.resilience.require:
     that:
       - resilience_tls_ca | default('', true) is file
-      - resilience_tls_cert | default('', true) is file
-      - resilience_tls_key | default('', true) is file
+      - __resilience_issues or resilience_tls_cert | default('', true) is file
+      - __resilience_issues or resilience_tls_key | default('', true) is file
     message: >-
       resilience_tls_ca, resilience_tls_cert and resilience_tls_key must be files on the control node. Given:
       {{ resilience_tls_ca | default('nothing', true) }}, {{ resilience_tls_cert | default('nothing', true) }},
       {{ resilience_tls_key | default('nothing', true) }}
     kind: input
+    next_step: correct these paths. With the authority's key in resilience_tls_ca_key, the hosts need only resilience_tls_ca
 
 - name: Read which Linux users may read the host's TLS key
   fraiseql.resilience.shell_info:
@@ -22,13 +23,16 @@
     system: true
   when: __tls_there.stdout | length == 0
 
-- name: Install the host's certificate and key, and the CA certificate
+- name: Install the CA certificate, and the host's certificate and key from the inventory
   fraiseql.resilience.files:
-    files:
+    files: "{{ __tls_authority + ([] if __resilience_issues else __tls_given) }}"
+  vars:
+    __tls_authority:
       - {dest: "{{ tls_directory }}", directory: true, mode: "0755"}
       - dest: "{{ tls_directory }}/ca.crt"
         content: "{{ lookup('ansible.builtin.file', resilience_tls_ca, rstrip=false) }}"
         group: "{{ tls_group }}"
+    __tls_given:
       - dest: "{{ tls_directory }}/host.crt"
         content: "{{ lookup('ansible.builtin.file', resilience_tls_cert, rstrip=false) }}"
         group: "{{ tls_group }}"
@@ -40,6 +44,10 @@
   no_log: "{{ resilience_secure_logging | bool }}"
   # A configuration change would neither undo these files, nor reload all services that read them.
   when: __resilience_restarts_here | default(true)
+
+- name: Issue or renew the host's certificate
+  ansible.builtin.include_tasks: issue.yml
+  when: __resilience_issues and __resilience_restarts_here | default(true)
 
 - name: Allow the services' users to read the host's TLS key
   ansible.builtin.user:

@@ -23,9 +23,15 @@ import time
 import typing as t
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import forecast, scratch, verification
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
+    duty_rules,
+    forecast,
+    scratch,
+    verification,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.verification_rules import LEVELS
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.verified_copy import Order
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 
@@ -51,6 +57,9 @@ def main(arguments: list[str]) -> int:
     if given.what == "clean":
         return clean(place)
     wanted = wanted_of(given.what, parser)
+    if other := other_on_duty(known.get("turns")):
+        print(f"{other} runs the restore tests")
+        return 0
     order = Order(
         stanza=known["stanza"],
         repo=int(wanted["repo"]),
@@ -69,6 +78,15 @@ def main(arguments: list[str]) -> int:
             print(f"{check['verdict']}: {check['name']}: {check['reason']}")
     print(f"{given.what}: {answer['verdict']}, {len(answer['checks'])} checks, {answer['seconds']['total']} s")
     return CODES[answer["verdict"]]
+
+
+def other_on_duty(turns: dict[str, t.Any] | None) -> str | None:
+    """Return the member that runs the restore tests instead of this host; None if this host runs them."""
+    if not turns:
+        return None
+    members = members_facts.read_states(turns["members"], turns, command.run)
+    chosen = duty_rules.of_restore_tests(turns["name"], members, turns["wanted"])
+    return None if chosen == turns["name"] else chosen
 
 
 def foretell(known: dict[str, t.Any], place: scratch.Place) -> None:

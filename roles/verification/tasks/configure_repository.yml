@@ -27,6 +27,7 @@
       directory: "{{ verification_directory }}"
       rto_seconds: "{{ resilience_layout.objectives.rto_seconds | float }}"
       timeout_seconds: "{{ verification_timeout_seconds | int }}"
+      turns: "{{ __verification_turns if resilience_layout.backup_hosts | length > 1 else none }}"
   notify: Reload systemd for the verification of backups
 
 - name: configure_repository | Create a timer for each verification of backups

@@ -5,4 +5,4 @@
 - name: run | Start the verification timers and remove old timers
   fraiseql.resilience.units:
     names: "{{ __verification_timers }}"
-    replaces: "{{ 'resilience-verify@*-*.timer' if __verification_is_repository | bool else '' }}"
+    replaces: "{{ 'resilience-verify@*-*.timer' if __verification_restores | bool else '' }}"

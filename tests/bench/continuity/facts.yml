@@ -14,7 +14,7 @@ variables:
   resilience_monitoring: true
   resilience_approval_mode: ssh
   resilience_objectives: {rto_seconds: 3600, rpo_seconds: 300, availability_percent: 99.95, availability_window_days: 365, retention_days: 30}
-  pgbackrest_s3_endpoint: store-b
+  pgbackrest_repositories: [{type: s3, endpoint: store-b, bucket: backups}]
   monitoring_receivers:
     - {kind: webhook, url: "http://127.0.0.1:1/", severities: [sev1, sev2, sev3], name: on-call engineer}
     - {kind: webhook, url: "http://127.0.0.1:1/", severities: [sev1], name: second on-call engineer, step: 2}

@@ -199,7 +199,7 @@
 - name: "The object store was removed from the inventory"
   check: copy
   facts:
-    variables: {pgbackrest_s3_endpoint: ""}
+    variables: {pgbackrest_repositories: []}
   line: "repository: 2"
 
 - name: "A restore in the other region names no copy, and the only copy is daily"

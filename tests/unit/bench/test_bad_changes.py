@@ -27,7 +27,8 @@ LOG = """2026-12-24 10:00:00,000 p=1 u=root n=ansible INFO| TASK [Check that cli
 
 
 def test_each_change_sets_variables_that_a_user_can_set() -> None:
-    options = set()
+    # The lab's inventory puts these into pgbackrest_repositories.
+    options = {f"lab_s3_{name}" for name in ("port", "key", "key_secret", "region", "bucket", "folder", "uri_style")}
     for role in CONFIGURED:
         text = (ROLES / role / "meta/argument_specs.yml").read_text(encoding="utf-8")
         options |= yaml.safe_load(text)["argument_specs"]["main"]["options"].keys()

@@ -76,21 +76,6 @@ def test_check_mode_needs_no_confirmation_and_accepts_a_limit(tmp_path: Path) ->
     assert "fatal: [Observer.1]" in ended.stdout
 
 
-def test_a_switchover_warns_about_clients_of_other_gateways(tmp_path: Path) -> None:
-    """A switchover holds the clients of one gateway only. It must say in advance that transactions of others fail."""
-    options = ["-e", f"resilience_confirm={CLUSTER}"]
-    ended = run(tmp_path, "switchover", *options, gateways=["Observer.1", "9-pg.A"])
-    assert ended.returncode != 0
-    said = " ".join(ended.stdout.split())
-    assert (
-        "clients that use Observer.1 would fail during the switchover, because it pauses only the clients of 9-pg.A"
-        in said
-    ), said
-    options += ["-e", "resilience_accept_unheld=readers"]
-    ended = run(tmp_path, "switchover", *options, gateways=["Observer.1", "9-pg.A"])
-    assert "pauses only the clients" not in ended.stdout
-
-
 @pytest.mark.parametrize("where", ["command line", "inventory"])
 def test_groups_can_have_other_names(tmp_path: Path, where: str) -> None:
     options, variables = ["-e", f"resilience_confirm={CLUSTER}"], {"resilience_members_group": "databases"}
@@ -141,7 +126,7 @@ def refused(ended: subprocess.CompletedProcess[str], folder: Path) -> dict[str, 
     return error
 
 
-@pytest.mark.parametrize("name", ["failover", "verify"])
+@pytest.mark.parametrize("name", ["failback", "backup_report"])
 def test_a_cluster_without_a_repository_host_gets_an_error(tmp_path: Path, name: str) -> None:
     ended = run(tmp_path, name, "-e", f"resilience_confirm={CLUSTER}", repositories="others")
     error = refused(ended, tmp_path)

@@ -8,11 +8,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from described import STORES
 from simulation import Simulation
 
 STORE = {
-    "pgbackrest_s3_endpoint": "store", "pgbackrest_s3_bucket": "backups", "pgbackrest_s3_key": "writer",
-    "pgbackrest_s3_key_secret": "secret", "resilience_s3_owner_key": "owner", "resilience_s3_owner_secret": "secret",
+    "pgbackrest_repositories": STORES, "resilience_s3_owner_key": "owner", "resilience_s3_owner_secret": "secret",
     "resilience_tls_ca": "ca.crt",
 }  # fmt: skip
 

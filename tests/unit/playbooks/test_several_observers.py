@@ -26,3 +26,10 @@ def test_the_status_comes_from_an_observer_that_could_read_the_cluster(
     simulation = Simulation(tmp_path, hosts=hosts, groups={"observers": list(hosts)})
     run = simulation.tasks("tasks/status/judge_status.yml", on="o0")
     assert [call["arguments"].get("cluster") for call in run.asked("readiness_info")] == [counts], run.said
+
+
+@pytest.mark.parametrize("away", [[], ["o0"]])
+def test_an_operation_runs_on_an_observer_that_answers(tmp_path: Path, away: list[str]) -> None:
+    answers = {"shell_info @o0": {"failed": True, "msg": "Timed out"}, "shell_info": {"stdout_lines": []}}
+    run = Simulation(tmp_path, answers, away=away, groups={"observers": ["o0", "o1"]}).playbook("verify", "--check")
+    assert run.hosts("cluster_info") == ["o1"], run.said

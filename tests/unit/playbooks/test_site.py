@@ -9,13 +9,14 @@ import typing as t
 from pathlib import Path
 
 import pytest
+from described import STORES
 from simulation import Simulation
 
 WITHOUT_WORK: dict[str, t.Any] = {
     "site_roles": [], "site_look": {"left_over": []}, "__resilience_speaker": "pg-a1", "__resilience_layout_file": "",
     "__resilience_shape": {},
 }  # fmt: skip
-STORE: dict[str, t.Any] = {"pgbackrest_s3_endpoint": "store", "pgbackrest_s3_bucket": "backups"}
+STORE: dict[str, t.Any] = {"pgbackrest_repositories": STORES}
 
 
 @pytest.mark.parametrize(("option", "quick"), [("--tags", False), ("--skip-tags", True)])

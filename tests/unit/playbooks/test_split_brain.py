@@ -56,12 +56,6 @@ def moved(folder: Path, gateways: list[str], hazards: list[t.Any], **given: str)
     return hosts.tasks("runbooks/split_brain/tasks/timeline_renewed.yml", cluster=cluster(hazards=hazards), **given)
 
 
-def test_clients_of_other_gateways_are_named_before_the_primary_moves(tmp_path: Path) -> None:
-    assert "clients that use gw-b would fail during the switchover" in moved(tmp_path, ["gw-a", "gw-b"], []).said
-    accepted = moved(tmp_path, ["gw-a", "gw-b"], [], resilience_accept_unheld="readers")
-    assert accepted.asked("candidate_info"), accepted.said
-
-
 def test_clients_are_not_held_if_no_standby_can_confirm_commits(tmp_path: Path) -> None:
     """The only other member of the region was promoted by mistake, and is fenced now."""
     run = moved(tmp_path, ["gw-a"], [{"code": "no_synchronous_standby", "detail": "commits on pg-a1 are blocked"}])

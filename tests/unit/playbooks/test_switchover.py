@@ -30,10 +30,20 @@ def test_a_host_without_an_answer_may_still_be_armed(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("away", "looks"), [([], 3), (["pg-a1"], 1)], ids=["there", "away"])
 def test_a_new_run_waits_for_a_hold_if_it_can_ask_the_gateway(tmp_path: Path, away: list[str], looks: int) -> None:
     states = [{"stdout": state} for state in ("active", "deactivating", "inactive")]
-    run = Simulation(tmp_path, {"shell_info": states}, away=away).tasks(HOLD, gateway="pg-a1")
+    run = Simulation(tmp_path, {"shell_info": states}, away=away, groups={"gateways": ["pg-a1"]}).tasks(HOLD)
     assert run.passed and len(run.asked("shell_info")) == looks, run.said
 
 
 def test_a_hold_that_does_not_end_stops_the_run(tmp_path: Path) -> None:
     run = Simulation(tmp_path, {"shell_info": {"stdout": "active"}}).tasks(HOLD, gateway="pg-a1")
     assert not run.passed and len(run.asked("shell_info")) > 10, run.said
+
+
+@pytest.mark.parametrize(("code", "goes_on"), [(0, False), (2, True)])
+def test_a_gateway_out_of_reach_is_left_out_only_if_it_serves_no_client(
+    tmp_path: Path, code: int, goes_on: bool
+) -> None:
+    answers = {"shell_info pg_isready": {"rc": code}, "shell_info": {"stdout": "inactive"}}
+    hosts = Simulation(tmp_path, answers, away=["gate"], groups={"gateways": ["gate", "observer"]})
+    run = hosts.tasks("tasks/switchover/find_gateways.yml")
+    assert (run.passed, "clients of gate would fail" in run.said) == (goes_on, not goes_on), run.said

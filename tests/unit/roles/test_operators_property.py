@@ -29,6 +29,8 @@ ALLOWED = {
     "health/main.yml: Stop the health agent whose socket changes": "the collection's own unit",
     "patroni/run.yml: run | Stop systemd from starting PostgreSQL": "the unit of the surveyed cluster",
     "patroni/run.yml: run | Remove replication settings that Patroni replaces": "a file of role replication",
+    "tls/issue.yml: issue | Remove the mark that services have not loaded the certificate": "own file",
+    "pgbackrest/run.yml: run | Stop the pgBackRest server if the cluster has no repository host": "own unit",
     "pgbackrest/configure.yml: configure | Remove the operator's files that pgBackRest would prefer":
         "only in an adoption, which has saved them; test_adoption.py",
     "pgbackrest/configure_expiry.yml: configure_expiry | Remove the timer that deletes old backups of earlier keys":

@@ -111,7 +111,6 @@ def test_an_ipv6_address_with_a_port_has_brackets(site: t.Any) -> None:
 def test_certificates_can_have_other_paths(site: t.Any) -> None:
     """Every file that names a certificate must use the path of the role tls."""
     site.everywhere |= {"tls_directory": "/srv/tls", "pgbackrest_receiver_enabled": True}
-    site.everywhere |= {"pgbackrest_s3_endpoint": "s3", "pgbackrest_s3_key": "k", "pgbackrest_s3_key_secret": "s"}
     site.groups["etcd"] = [A, B, REPO]
     roles = ["backup", "etcd", "gateway", "observer", "patroni", "pgbackrest", "postgresql", "replication"]
     for role, hosts in site.rendered_by(roles).items():

@@ -71,8 +71,8 @@ def test_a_workflow_takes_each_variable_that_a_refused_failover_asks_for() -> No
     ("playbook", "answers"),
     [
         ("failover", {f"resilience_{name}": "given" for name in ("lost_region", "accept_loss", "accept_unfenced")}),
-        ("switchover", {"resilience_accept_unheld": "given"}),
-        ("failback", {"resilience_accept_unheld": "given"}),
+        ("switchover", {}),
+        ("failback", {}),
         *(("drill", {"resilience_scenario": name}) for name in sorted(LOSING_SCENARIOS)),
     ],
 )

@@ -28,8 +28,7 @@
   when: archive.stdout == '0'
   vars:
     next_timeline: "{{ cluster.timeline + 1 }}"
-    gateways: "{{ resilience_layout.gateways }}"
-    # The observer's probe uses this gateway.
+    gateways: "{{ gateways_holding }}"
     gateway: "{{ gateways | first }}"
     token: "{{ hostvars.localhost.resilience_evidence.opened_ns }}"
   block:
@@ -66,18 +65,8 @@
       vars:
         unconfirmed: "{{ cluster.hazards | selectattr('code', '==', 'no_synchronous_standby') | map(attribute='detail') }}"
 
-    - name: timeline_renewed | Check that the gateway can pause all clients
-      fraiseql.resilience.require:
-        that: gateways | length == 1 or resilience_accept_unheld | default('', true) | length > 0
-        message: >-
-          {{ cluster.primary }} accepts writes, but needs a new timeline: another member has archived the newer timeline
-          {{ next_timeline }}, and standbys could follow it. A switchover would begin a new timeline, but transactions of clients that use
-          {{ gateways | difference([gateway]) | join(', ') }} would fail during the switchover, because it pauses only the clients of
-          {{ gateway }}
-        next_step: >-
-          connect all clients through {{ gateway }}, or accept the failed transactions with -e resilience_accept_unheld=<reason>
-        next_variables: {resilience_accept_unheld: "the primary has to move once"}
-        changed: true
+    - name: timeline_renewed | Find the gateways that can hold their clients
+      ansible.builtin.include_tasks: ../../../tasks/switchover/find_gateways.yml
 
     - name: timeline_renewed | Choose the member to promote
       ansible.builtin.include_tasks: ../../../tasks/switchover/plan_switchover.yml

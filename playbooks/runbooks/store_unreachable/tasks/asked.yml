@@ -5,7 +5,7 @@
   fraiseql.resilience.require:
     that: endpoint | length > 0
     message: >-
-      {{ resilience_cluster }} has no repository in an object store (pgbackrest_s3_endpoint), so this runbook does not apply
+      {{ resilience_cluster }} has no repository in an object store (pgbackrest_repositories), so this runbook does not apply
     next_step: run the runbook repository_lost if the repository host does not answer, else the runbook archiving_fails
   vars: &store
     endpoint: "{{ (resilience_layout.repositories | last).endpoint | default('') }}"

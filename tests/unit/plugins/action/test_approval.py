@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import re
 import shlex
@@ -183,6 +184,14 @@ def test_an_approval_is_valid_until_its_operation_has_ended(office: Office) -> N
     answer = office.run(resilience_approval=str(request))
     assert answer.rc != 0 and not office.touched
     assert "the approval was already used: its operation has ended" in answer.stdout
+
+
+def test_an_approval_that_another_observer_has_seen_used_is_refused(office: Office) -> None:
+    request = office.ask()
+    office.sign(request, "anna")
+    asked = {"results": [{"stdout_lines": [hashlib.sha256(request.read_bytes()).hexdigest(), "observer"]}, {}]}
+    answer = office.run(resilience_approval=str(request), observers_asked=asked)
+    assert "the approval was already used" in answer.stdout
 
 
 def test_check_mode_needs_no_approval_and_writes_nothing(office: Office) -> None:

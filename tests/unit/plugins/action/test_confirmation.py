@@ -34,7 +34,7 @@ def test_only_variables_of_the_clusters_hosts_are_evaluated() -> None:
     variables = Variables(resilience_members_group="databases")
     inventory = Inventory({"groups": GROUPS, "hostvars": variables})
     assert inventory.is_cluster("orders")
-    assert inventory.addressed("orders")["observer"] == "watch"
+    assert inventory.addressed("orders", "watch")["hosts"][0]["name"] == "watch"
     assert variables.asked == GROUPS["orders"]
 
 

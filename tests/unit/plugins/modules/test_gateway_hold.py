@@ -212,6 +212,8 @@ class Ended(Exception):
 def module_run(
     monkeypatch: pytest.MonkeyPatch, host: Host, arguments: dict[str, t.Any], *, check_mode: bool = False
 ) -> Ended:
+    arguments = {"state": "held", "gateways": 1, **arguments}
+
     class Module:
         def __init__(self, argument_spec: dict[str, t.Any], supports_check_mode: bool) -> None:
             assert supports_check_mode and set(argument_spec) == set(arguments)

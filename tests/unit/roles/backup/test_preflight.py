@@ -67,7 +67,7 @@ def test_an_invalid_schedule_is_refused(
 def test_the_service_sees_pgbackrests_lock_files() -> None:
     """They are in /tmp. With a private /tmp, two backups could run at the same time."""
     text = (TOP / "roles/backup/templates/resilience-backup@.service.j2").read_text()
-    [writable] = re.findall(r"\{\{ \[(.*?)\] \| fraiseql.resilience.sandbox \}\}", text, re.DOTALL)
+    [writable] = re.findall(r"\{\{ \((.*?)\) \| fraiseql.resilience.sandbox \}\}", text, re.DOTALL)
     assert "'/tmp'" in writable
     settings = "\n".join(line for line in text.splitlines() if not line.startswith("#"))
     assert "PrivateTmp" not in settings + sandbox(["/tmp"])

@@ -108,7 +108,9 @@ class Clock:
         self.time += seconds
 
 
-def hold(pooler: Pooler, cluster: Cluster, old: str = "a", deadline: float = 5.0) -> tuple[t.Any, list[str]]:
+def hold(
+    pooler: Pooler, cluster: Cluster, old: str = "a", deadline: float = 5.0, gateways: int = 1
+) -> tuple[t.Any, list[str]]:
     clock = Clock()
     record = program.Record(token="T", old_primary=old)
     kept: list[str] = []
@@ -119,6 +121,7 @@ def hold(pooler: Pooler, cluster: Cluster, old: str = "a", deadline: float = 5.0
         deadline=deadline,
         pause_timeout=2.0,
         keep=lambda state: kept.append(state.events[-1]["name"]),
+        gateways=gateways,
         now=clock.now,
         sleep=clock.sleep,
     )
@@ -208,7 +211,8 @@ def test_on_a_slow_host_the_old_primary_has_several_checks_to_begin_its_shutdown
     cluster, clock = Cluster("a", "a", "a", "a", None, "b"), Clock()
     cluster.notify = lambda token: setattr(cluster, "_listeners", 0)  # type: ignore[method-assign]
     record = program.Record(token="T", old_primary="a")
-    program._move(cluster, record, 60.0, lambda _record: None, clock.now, lambda _seconds: clock.sleep(2.0))
+    alone = program.Gateways(cluster, "T", 1, clock.now, lambda _seconds: clock.sleep(2.0))
+    program._move(alone, record, 60.0, lambda _record: None)
     assert record.outcome == "resumed_on_new_primary"
 
 
@@ -412,3 +416,40 @@ def test_slow_steps_before_the_hold_extend_later_time_limits(monkeypatch: pytest
     cluster.notify("T")
     cluster.writable()
     assert given == [program.UNHURRIED_DEADLINE, pytest.approx(0.8 * program.SLOWER_TIMES)]
+
+
+class Shared(Cluster):
+    """``other``: the stages of a second gateway, for each look. None means that it is not there."""
+
+    def __init__(self, *seen: str | None, other: t.Sequence[str | None]) -> None:
+        super().__init__(*seen)
+        self._other = list(other)
+        self.own = ""
+
+    def tell(self, _token: str, stage: str) -> None:
+        self.own = stage
+
+    def stages(self, _token: str) -> list[str]:
+        stage = self._other.pop(0) if len(self._other) > 1 else self._other[0]
+        return [self.own, *filter(None, [stage])]
+
+
+def test_no_client_is_held_until_all_gateways_are_ready() -> None:
+    pooler = Pooler()
+    with pytest.raises(program.Refused, match="not all 2 gateways"):
+        hold(pooler, Shared(other=[None]), gateways=2)
+    assert pooler.calls == []
+
+
+@pytest.mark.parametrize("then", ["ready", None])
+def test_the_primary_goes_on_if_another_gateway_hangs_or_gives_up(then: str | None) -> None:
+    pooler, cluster = Pooler(), Shared(other=["ready", then])
+    record, _kept = hold(pooler, cluster, deadline=25, gateways=2)
+    assert (cluster.told, cluster.own, record.outcome, pooler.held) == ([], "gone", "resumed_on_old_primary", False)
+
+
+@pytest.mark.parametrize(("then", "told"), [("paused", ["T"]), (None, [])])
+def test_clients_wait_for_the_new_primary_whichever_gateway_gave_the_word(then: str | None, told: list[str]) -> None:
+    cluster = Shared("a", "a", None, "b", other=["ready", then])
+    record, _kept = hold(Pooler(), cluster, gateways=2)
+    assert (cluster.told, record.outcome) == (told, "resumed_on_new_primary")

@@ -16,6 +16,7 @@ labels:
 
 # What the role writes of the objectives; every test has it.
 objectives:
+  resilience:objective_gateways: 1
   resilience:objective_failed_ratio: 0.0005
   resilience:objective_rpo_seconds: 300
   resilience:objective_rto_seconds: 3600
@@ -399,7 +400,11 @@ alerts:
     missing: backups
   VerificationFailed:
     bad: {'resilience_verification_last_verdict{level="standard",verdict="failed",R}': 1}
-    good: {'resilience_verification_last_verdict{level="standard",verdict="failed",R}': 0}
+    # Another member has run a later verification.
+    good:
+      resilience_verification_last_verdict{level="standard",verdict="failed",R}: 1
+      resilience_verification_last_run_timestamp_seconds{level="standard",R}: 100
+      resilience_verification_last_run_timestamp_seconds{level="standard",stanza="orders",repo="1",M}: 200
     labels: {cluster: orders, level: standard, repo: '1', stanza: orders}
     says: The last standard verification of orders, repository 1, failed
     missing: backups

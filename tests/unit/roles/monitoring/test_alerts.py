@@ -242,7 +242,8 @@ def test_an_alert_with_a_limit_shows_the_value() -> None:
     silent = [
         name
         for name, rule in ALERTS.items()
-        if re.search(r"[<>] (?!0|1$|bool)", rule["expr"]) and "$value" not in rule["annotations"]["summary"]
+        if re.search(r"[<>] (?!0|1$|bool|on .cluster, repo, level)", rule["expr"])
+        and "$value" not in rule["annotations"]["summary"]
     ]
     assert silent == []
 

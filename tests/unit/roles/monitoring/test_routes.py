@@ -296,7 +296,6 @@ def test_only_default_collectors_that_the_exporter_names_are_switched_off(tmp_pa
 REFUSED = [
     ({"monitoring_receivers": [MAIL]}, "step 1 for sev1, sev2"),
     ({"monitoring_receivers": []}, "step 1 for sev1, sev2, sev3"),
-    ({"monitoring_watchdog_url": ""}, "monitoring_watchdog_url is missing"),
     ({"monitoring_receivers": [WEBHOOK, {**MAIL, "smarthost": ""}]}, "mail needs smarthost"),
     ({"monitoring_receivers": [WEBHOOK, MAIL, {**NTFY, "name": ""}]}, "ntfy needs name"),
     ({"monitoring_receivers": [WEBHOOK, MAIL, NTFY], "responder_port": 0}, "ntfy needs the responder"),
@@ -337,7 +336,10 @@ def test_teams_is_refused_with_an_old_alertmanager(tmp_path: Path, monkeypatch: 
 
 @pytest.mark.slow
 def test_each_repository_needs_a_limit_for_the_age_of_its_backups(tmp_path: Path) -> None:
-    given = {"monitoring_verification_age_seconds": {1: 9}, "pgbackrest_s3_endpoint": "store"}
+    given = {
+        "monitoring_verification_age_seconds": {1: 9},
+        "pgbackrest_repositories": [{"type": "posix", "path": "/b"}],
+    }
     with pytest.raises(loopback.Refused) as refused:
         loopback.rendered(tmp_path, {**SITE, **given}, limit=loopback.OBSERVER)
     assert "monitoring_verification_age_seconds lacks repository 2" in " ".join(str(refused.value).split())

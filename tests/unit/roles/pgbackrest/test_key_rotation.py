@@ -25,7 +25,7 @@ from pathlib import Path
 import jinja2
 import pytest
 from ansible.plugins.test.core import version_compare
-from described import of_host
+from described import STORES, of_host
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
@@ -138,7 +138,7 @@ class Site:
         peer = "repo" if host == "member" else "member"
         cluster = of_host(
             host, members=["member"], gateways=[], observers=[], etcd=[], resilience_address="localhost",
-            tls_directory=str(self.folder / "tls"), pgbackrest_s3_endpoint="s3.invalid",
+            tls_directory=str(self.folder / "tls"), pgbackrest_repositories=STORES,
             resilience_postgresql_data_directory=str(self.data), resilience_postgresql_port=self.ports["postgres"],
         )  # fmt: skip
         text = environment.from_string(TEMPLATE.read_text()).render(
@@ -147,19 +147,15 @@ class Site:
             __pgbackrest_generations=[one.as_dict() for one in generations(newest, keys[newest], old, serving)],
             __pgbackrest_reading=READING, __pgbackrest_removing=REMOVING,
             pgbackrest_port=self.ports[peer], pgbackrest_repo1_path=self.folder / "repo1",
-            pgbackrest_repo2_path="/pgbackrest", pgbackrest_s3_endpoint="s3.invalid", pgbackrest_s3_port=443,
-            pgbackrest_s3_bucket="b", pgbackrest_s3_region="r", pgbackrest_s3_uri_style="path",
-            pgbackrest_s3_ca_file="",
-            pgbackrest_s3_key="k", pgbackrest_s3_key_secret="s", pgbackrest_compress_level=1, pgbackrest_process_max=1,
+            __pgbackrest_backs_up=host == "repo", __pgbackrest_serves=True,
+            __pgbackrest_stores={2: {"type": "posix", "path": self.folder / "store"}},
+            pgbackrest_compress_level=1, pgbackrest_process_max=1,
             pgbackrest_io_timeout=LIMIT, pgbackrest_archive_timeout=LIMIT, pgbackrest_repo1_encrypted=True,
             __pgbackrest_listen_address="127.0.0.1",
             pgbackrest_log_path=self.folder / host, pgbackrest_spool_path=self.folder / "spool",
             resilience_postgresql_port=self.ports["postgres"],
             pgbackrest_postgresql_socket_path=self.folder, resilience_stanza=STANZA,
         )  # fmt: skip
-        text = re.sub(r"^repo\d+-(?:s3|storage)-.*\n", "", text, flags=re.MULTILINE)
-        text = re.sub(r"^repo(\d+)-type=s3$", r"repo\1-type=posix", text, flags=re.MULTILINE)
-        text = re.sub(r"-path=/pgbackrest", f"-path={self.folder}/store", text)
         text = re.sub(r"^tls-server-port=.*", f"tls-server-port={self.ports[host]}", text, flags=re.MULTILINE)
         text = text.replace("[global]\n", f"[global]\nlock-path={self.folder}/{host}/lock\n", 1)
         self.config(host).write_text(text)

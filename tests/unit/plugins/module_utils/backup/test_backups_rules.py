@@ -113,9 +113,6 @@ def test_a_bad_backup_fails_only_the_check_for_its_fault(what: str) -> None:
 
 UNKNOWN = {
     "nothing is said of pages": (changed(error=None), ["page checksums"]),
-    "no data checksums": (
-        changed(manifest=Manifest("ab", {**VALUES, "option-checksum-page": False})), ["page checksums"],
-    ),
     "no manifest": (changed(manifest=None, unread="the key is wrong"), ["page checksums", "manifest"]),
     "no archive": (changed(holdings=None), ["it is there", "its WAL is there"]),
     "thrice the database and more": (changed(size=301 * MB), ["size fits the trend"]),
@@ -132,6 +129,11 @@ def test_a_check_without_data_is_unknown(what: str) -> None:
     verdict, checks = judged(facts)
     assert verdict is Verdict.UNKNOWN
     assert [word for word, check in checks.items() if check.verdict is Verdict.UNKNOWN] == names
+
+
+def test_missing_checksums_are_a_stated_limit() -> None:
+    verdict, checks = judged(changed(manifest=Manifest("ab", {**VALUES, "option-checksum-page": False})))
+    assert (verdict, checks["pages without checksums"].verdict) == (Verdict.PASSED, Verdict.UNKNOWN)
 
 
 def test_an_incremental_backup_that_became_a_full_one_passes_and_is_reported() -> None:

@@ -146,3 +146,15 @@ def test_another_sort_order_is_unknown_and_an_outdated_collation_fails() -> None
 def test_a_reason_names_some_differences_and_counts_the_others() -> None:
     found = compared(lambda side: app(side)["extensions"].update({f"e{n}": "1" for n in range(9)}))
     assert found["content: extensions"][1].endswith("and 4 more")
+
+
+@pytest.mark.parametrize(
+    ("in_use", "restored", "wrong"),
+    [(True, True, set()), (True, False, {"failed"}), (False, True, {"unknown"})],
+)
+def test_a_table_in_use_on_a_single_member_must_be_there(in_use: bool, restored: bool, wrong: set[str]) -> None:
+    name, found = "app: public.busy", copy.deepcopy(HELD)
+    manifest = {**HELD, "unseen": {name: "it was written"}, "in_use": [name] * in_use}
+    app(found)["relations"].update({"public.busy": app(found)["relations"]["public.t"]} if restored else {})
+    assert {check.verdict.value for check in judge.compare(manifest, found)} - {"passed"} == wrong
+    assert any(name in limit for limit in judge.not_tested(manifest)) == in_use

@@ -14,18 +14,18 @@ PAGE = 'pg_checksums: error: checksum verification failed in file "base/5/1", bl
 
 
 @pytest.mark.parametrize(
-    ("rc", "text", "enabled", "verdict", "reason"),
+    ("rc", "text", "verdict", "reason"),
     [
-        (0, CHECKED.format(bad=0), True, "passed", "3444 pages in 953 files have the right checksum"),
-        (1, f"{PAGE}\n{CHECKED.format(bad=1)}", True, "failed", 'in file "base/5/1", block 3'),
-        (0, CHECKED.format(bad=0).replace("3444", "0"), True, "unknown", "ended with exit code 0"),
-        (1, "pg_checksums: error: cluster must be shut down", True, "unknown", "must be shut down"),
-        (1, "pg_checksums: error: data checksums are not enabled in cluster", False, "unknown", "no data checksums"),
-        (0, "", True, "unknown", "no output"),
+        (0, CHECKED.format(bad=0), "passed", "3444 pages in 953 files have the right checksum"),
+        (1, f"{PAGE}\n{CHECKED.format(bad=1)}", "failed", 'in file "base/5/1", block 3'),
+        (0, CHECKED.format(bad=0).replace("3444", "0"), "unknown", "ended with exit code 0"),
+        (1, "pg_checksums: error: cluster must be shut down", "unknown", "must be shut down"),
+        (0, "", "unknown", "no output"),
     ],
 )
-def test_damaged_pages_fail(rc: int, text: str, enabled: bool, verdict: str, reason: str) -> None:
-    check = judge.pages(rc, text, enabled)
+def test_damaged_pages_fail(rc: int, text: str, verdict: str, reason: str) -> None:
+    check = judge.pages(rc, text)
+    assert check is not None
     assert (check.verdict.value, reason in check.reason) == (verdict, True), check
 
 

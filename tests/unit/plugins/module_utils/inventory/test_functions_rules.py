@@ -5,6 +5,8 @@ from __future__ import annotations
 
 import typing as t
 
+import pytest
+
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import functions_rules
 
 USUAL = {function: function for function in functions_rules.VARIABLES}
@@ -20,10 +22,12 @@ GROUPS = {
 }
 
 
-def clusters(groups: t.Mapping[str, t.Sequence[str]], **called: str) -> list[str]:
+def clusters(groups: t.Mapping[str, t.Sequence[str]], named: str = "", **called: str) -> list[str]:
     names = {**USUAL, **called}
     return sorted(
-        name for name, hosts in groups.items() if functions_rules.is_cluster(name, dict.fromkeys(hosts, names), groups)
+        name
+        for name, hosts in groups.items()
+        if functions_rules.is_cluster(name, dict.fromkeys(hosts, names), groups, lambda _host: named)
     )
 
 
@@ -55,15 +59,35 @@ def test_hosts_have_the_order_of_their_group_by_function() -> None:
     found = functions_rules.by_function(dict.fromkeys(GROUPS["orders"], USUAL), GROUPS)
     assert found == {
         "members": ["pg-2", "pg-1"], "repositories": [], "gateways": ["watch"], "observers": ["watch"],
-        "applications": [], "etcd": [],
+        "applications": [], "etcd": [], "backups": ["pg-2", "pg-1"],
     }  # fmt: skip
 
 
 def test_each_host_is_in_a_group_for_each_of_its_functions() -> None:
     hosts = {"members": ["a", "b"], "repositories": [], "gateways": ["b"], "observers": ["c", "d"]}
-    assert functions_rules.addressed("orders", hosts) == {
+    assert functions_rules.addressed("orders", hosts, "c") == {
         "a": ["resilience_members_orders"],
         "b": ["resilience_members_orders", "resilience_gateways_orders"],
         "c": ["resilience_observer_orders", "resilience_observers_orders"],
         "d": ["resilience_observers_orders"],
     }
+
+
+def test_members_alone_are_a_cluster_only_in_the_group_that_they_name() -> None:
+    groups = {"all": ["a", "b"], "members": ["a", "b"], "orders": ["a", "b"], "rack-7": ["a"]}
+    assert (clusters(groups), clusters(groups, "orders"), clusters(groups, "members")) == ([], ["orders"], [])
+
+
+@pytest.mark.parametrize(
+    ("answers", "chosen"),
+    [
+        ({"a": ["observer"], "b": ["observer"]}, "a"),
+        ({"a": None, "b": []}, "b"),
+        ({"a": ["observer", "primary"], "b": ["observer", "standby"]}, "b"),
+        ({"a": ["observer"], "b": ["observer", "primary"]}, "b"),
+        ({"a": ["observer", "incomplete", "standby"], "b": ["observer"]}, "b"),
+        ({"a": None, "b": None}, "a"),
+    ],
+)
+def test_an_operation_runs_on_the_observer_that_is_least_likely_to_fail(answers: t.Any, chosen: str) -> None:
+    assert functions_rules.first_to_observe(answers) == chosen

@@ -10,7 +10,7 @@ import typing as t
 
 import pytest
 from ansible.template import trust_as_template
-from described import described, of_task, templar
+from described import STORES, described, of_task, templar
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.layout_rules import SECRETS
@@ -55,8 +55,10 @@ def test_the_facts_of_another_host_decide_nothing() -> None:
 
 def test_no_secret_is_read() -> None:
     free_text = ("application_readiness_url", "application_users_body", "postgresql_archive_also")
-    secrets = dict.fromkeys((*SECRETS, *free_text, "gateway_users", "postgresql_application_roles"), BROKEN)
-    found = described(pgbackrest_s3_endpoint="store", resilience_monitoring=True, **secrets)
+    names = (*SECRETS, *free_text, "gateway_users", "postgresql_application_roles")
+    secrets: dict[str, t.Any] = dict.fromkeys(names, BROKEN)
+    secrets["pgbackrest_repositories"] = [STORES[0] | {"key": "of the vault", "secret": BROKEN}]
+    found = described(resilience_monitoring=True, **secrets)
     assert found["unreadable"] == []
     assert "vault" not in json.dumps(found)
 
@@ -77,8 +79,18 @@ def test_a_recovery_goes_on_without_a_port_that_cannot_be_read() -> None:
 @pytest.mark.parametrize(("of_repository", "days"), [({"retention_days": 90}, 90), (None, 30)])
 def test_no_other_host_takes_backups_away(of_repository: dict[str, int] | None, days: int) -> None:
     found = described({
-        "obs": {"pgbackrest_s3_endpoint": "", "resilience_objectives": {"retention_days": 7, "rto_seconds": 60}},
-        "repo": {"pgbackrest_s3_endpoint": "store", "resilience_objectives": of_repository},
+        "obs": {"pgbackrest_repositories": [], "resilience_objectives": {"retention_days": 7, "rto_seconds": 60}},
+        "repo": {"pgbackrest_repositories": STORES, "resilience_objectives": of_repository},
     })  # fmt: skip
     assert found["repos"] == [1, 2]
     assert (found["objectives"]["retention_days"], found["objectives"]["rto_seconds"]) == (days, 60)
+
+
+def test_members_take_the_functions_that_no_other_host_has() -> None:
+    groups: dict[str, t.Any] = {"repositories": [], "observers": [], "gateways": [], "etcd": []}
+    found = described(
+        **groups, pgbackrest_repositories=STORES, resilience_ha_engine="patroni", monitoring_receivers=BROKEN
+    )
+    assert found["observers"] == found["backup_hosts"] == found["etcd"] == found["members"]
+    assert (found["repos"], found["repository_host"], found["monitoring"], found["watchdog"]) == ([1], "", True, False)
+    assert {"backup", "observer", "etcd", "monitoring"} <= {*found["hosts"]["b1"]["roles"]}

@@ -8,12 +8,13 @@ from __future__ import annotations
 import typing as t
 
 import pytest
-from described import described
+from described import STORES, described
 
 from ansible_collections.fraiseql.resilience.plugins.filter.layout_problem import layout_problem
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.preflight_rules import problems
 
 WHOLE = {"resilience_ha_engine": "patroni", "resilience_monitoring": True}
+ONLY_MEMBERS = {"repositories": [], "observers": [], "gateways": [], "etcd": [], "pgbackrest_repositories": STORES}
 RECEIVER = {"pgbackrest_receiver_enabled": "true"}
 
 
@@ -23,6 +24,9 @@ RECEIVER = {"pgbackrest_receiver_enabled": "true"}
         WHOLE,
         {"etcd": [], "observers": [], "gateways": [], "resilience_objectives": {"rpo_seconds": 0}},
         {**WHOLE, "resilience_patroni_config": "/etc/patroni.yml", "etcd": []},
+        {**WHOLE, "observers": ["b1"]},
+        {**WHOLE, **ONLY_MEMBERS, "members": ["x", "y", "z"]},
+        {**ONLY_MEMBERS, "members": ["x"], "resilience_monitoring": True},
         {"members": ["9-pg.A"], "resilience_stanza": "Orders-1.eu"},
     ],
 )
@@ -35,12 +39,12 @@ def test_a_possible_cluster_passes(given: dict[str, t.Any]) -> None:
     ("host", "given", "told"),
     [
         ("repo", {"members": []}, "needs members, but the group members has no host of orders"),
-        ("a1", {"repositories": []}, "exactly one repository host"),
+        ("a1", {"repositories": []}, "need a bucket"),
+        ("a1", {"pgbackrest_repositories": STORES * 2}, "has 3 repositories"),
+        ("a1", {"pgbackrest_repositories": [{"type": "posix"}]}, "needs path"),
         ("a1", {"repositories": ["repo", "obs"]}, "the group repositories has repo, obs"),
         ("a1", {"repositories": ["a2"]}, "repository host a2 must not be a member"),
         ("obs", {"gateways": []}, "needs a gateway"),
-        ("a1", {"observers": []}, "Monitoring needs an observer"),
-        ("a1", {"observers": ["b1"]}, "observer b1 must not be a member"),
         ("a1", {"etcd": ["obs"]}, "at least three"),
         ("obs", {"etcd": ["a1", "b1", "repo", "obs"]}, "odd number"),
         ("a1", {"patroni_region": "b"}, "region b has fewer than two"),

@@ -61,6 +61,14 @@ def test_only_a_person_gives_up_the_wal_of_a_primary_that_waited_for_no_standby(
     assert rules.promise(changed(**alone, held=[{"item": "pg-b1", "timeline": 2, "commits": 0}]))
 
 
+@pytest.mark.parametrize("held", [[], [{"item": "db1", "timeline": 1, "commits": 0}]])
+def test_without_a_repository_host_only_a_person_gives_up_unarchived_commits(held: list[dict[str, t.Any]]) -> None:
+    with pytest.raises(RefusedError, match="not archived yet"):
+        rules.promise(changed(repository_host=rules.NONE, held=held))
+    assert rules.promise(changed(repository_host=rules.NONE, held=held, accept_loss="fire"))
+    assert rules.promise(changed(repository_host=rules.NONE, held=[{"item": "db2", "timeline": 2, "commits": 0}]))
+
+
 def test_a_chosen_timeline_gives_up_only_the_others() -> None:
     chosen = NEWEST | {"timeline": 2}
     assert rules.promise(changed(restore=chosen, held=[{"item": "pg-a2", "timeline": 3, "commits": 5}]))

@@ -238,7 +238,7 @@ def test_requirements_of_a_recovery_can_still_fail(broken: str) -> None:
         "no backup": {"window": {**WINDOW, "windows": []}},
         "gap": {"window": {**WINDOW, "checks": [gap, WINDOW["checks"][1]]}},
         "archiving": {"cluster": {**CLUSTER, "hazards": [hazard], "verdict": "failed"}},
-        "no standby": {"cluster": {**CLUSTER, "members": [PRIMARY]}},
+        "no standby": {"cluster": {**CLUSTER, "members": [PRIMARY, member("pg-a2", "standby")]}},
         "clients": {"writes": {**WRITES, "gateways": [refused]}},
     }[broken]
     status = judged(**given, drills=[])
@@ -409,3 +409,17 @@ def test_an_observer_that_knows_no_etcd_does_not_pass() -> None:
     problems = patroni.etcd_problems({"patroni": {"port": 8009}, "ca": "/ca.crt"}, timeout=1)
     status = judged(cluster={**CLUSTER, "etcd_problems": problems})
     assert (status["verdict"], status["next_playbook"]) == ("unknown", "site")
+
+
+def test_a_single_member_is_not_asked_for_a_standby() -> None:
+    assert "primary_host_lost" not in readiness_rules.disasters_of({**CLUSTER, "members": [PRIMARY]}, WINDOW)
+    lost = {**CLUSTER, "members": [PRIMARY, member("pg-a2", "unseen")]}
+    assert "primary_host_lost" in readiness_rules.disasters_of(lost, WINDOW)
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_the_newest_restore_test_of_any_member_counts(order: int) -> None:
+    failed = {**RESTORED, "utc": "2026-11-23T04:00:00Z", "verdict": "failed"}
+    quick = {**RESTORED, "utc": "2026-11-23T05:00:00Z", "level": "quick"}
+    hosts = [{**FORECAST, "verified": [RESTORED, quick]}, {**FORECAST, "verified": [failed], "checks": []}]
+    assert readiness_rules.joined(hosts[::order]) == {**hosts[1], "verified": [quick, failed]}

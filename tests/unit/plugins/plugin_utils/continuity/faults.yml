@@ -48,7 +48,7 @@ risks, duties and messages:
     - [message, failed, "media: |", names pg-a1]
 inventory:
   facts:
-    variables: {resilience_monitoring: "false", resilience_approval_mode: "off", pgbackrest_s3_endpoint: "",
+    variables: {resilience_monitoring: "false", resilience_approval_mode: "off", pgbackrest_repositories: [],
                 resilience_objectives: {retention_days: 29}, resilience_severities: {sev1: {response_seconds: 600}}}
   expected:
     - [escalation, failed, "person: ben", only after 10 min]

@@ -49,7 +49,7 @@ def test_the_observer_of_one_cluster_does_not_answer_for_another() -> None:
 
 
 def test_a_status_asks_observers_first_and_names_the_cluster_of_gateways() -> None:
-    orders = {"observers": ["o2", "o3"], "repositories": ["o1", "o2"], "gateways": ["gate"]}
+    orders = {"observers": ["o2", "o3"], "backups": ["o1", "o2"], "gateways": ["gate"]}
     hostvars = {"gate": {}, **{host: {"resilience_cluster": "orders"} for host in ("o1", "o2", "o3")}}
     assert addressed({"clusters": {"orders": orders}, "refused": {}}, hostvars) == {
         "asked": ["o2", "o3", "o1"], "first_observers": ["o2"], "nameless": {"gate": "orders"},

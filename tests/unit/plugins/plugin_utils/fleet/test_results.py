@@ -38,7 +38,7 @@ def test_the_advice_of_an_error_becomes_the_next_command(tmp_path: Path) -> None
 
 def test_the_state_of_another_cluster_does_not_count() -> None:
     watch = {"ready": {"status": {"verdict": "passed"}}, "status_read": {"cluster": {"cluster": "bills"}}}
-    found = results.status("orders", {"observers": ["watch"], "repositories": []}, {"watch": watch})
+    found = results.status("orders", {"observers": ["watch"], "backups": []}, {"watch": watch})
     assert found == fleet_rules.unread("status", "orders", ["watch observes the cluster bills, not orders"])
 
 

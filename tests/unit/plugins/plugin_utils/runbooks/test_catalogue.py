@@ -120,7 +120,7 @@ def test_names_of_the_collection_are_found() -> None:
     assert {"failover", "restore_commit"} <= KNOWN.approved and not {"status", "verify"} & KNOWN.approved
     assert KNOWN.modules["cluster_info"].reads and "timeout" in KNOWN.modules["cluster_info"].options
     assert not KNOWN.modules["fencing"].reads
-    assert {"resilience_lost_region", "resilience_restore_target", "pgbackrest_s3_key"} <= KNOWN.variables
+    assert {"resilience_lost_region", "resilience_restore_target", "pgbackrest_repositories"} <= KNOWN.variables
     assert {"pgbackrest.service", "resilience-backup@.timer", "postgresql@.service"} <= KNOWN.units
 
 

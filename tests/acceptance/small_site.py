@@ -1,0 +1,198 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A small site as its owner makes it: the built collection, an empty folder, and Ansible's default settings.
+
+The lab only lends hosts and a bucket. The owner's SSH configuration knows the hosts' names, the hosts trust the store's
+authority as they would a public one, and a stand-in for a mail relay keeps what it gets.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import difflib
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import typing as t
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+import yaml
+from lab_hosts import Lab
+from labs import FOLDER, PLAYBOOK, TOP, play
+from witness import Witness
+
+CLUSTER, STORE = "orders", "store-b"
+HOSTS = ("pg-a1", "pg-a2", "pg-b1")
+RUN_SECONDS = 3600
+MAIL = "/var/tmp/mail"
+RELAY = f"""
+import socketserver
+class Relay(socketserver.StreamRequestHandler):
+    def handle(self):
+        self.wfile.write(b"220 relay\\r\\n")
+        for line in self.rfile:
+            if line.startswith(b"DATA"):
+                self.wfile.write(b"354 go on\\r\\n")
+                with open("{MAIL}", "ab") as mail:
+                    mail.writelines(iter(self.rfile.readline, b".\\r\\n"))
+            self.wfile.write(b"221 bye\\r\\n" if line.startswith(b"QUIT") else b"250 ok\\r\\n")
+socketserver.ThreadingTCPServer(("127.0.0.1", 25), Relay).serve_forever()
+"""
+
+
+@dataclass(frozen=True)
+class SmallSite:
+    """``name`` and ``subnet`` are those of its lab."""
+
+    name: str
+    subnet: str
+
+    @property
+    def lab(self) -> Lab:
+        return Lab(FOLDER / self.name)
+
+    @property
+    def home(self) -> Path:
+        """The owner's working directory."""
+        return FOLDER / f"{self.name}-home"
+
+    @property
+    def inventory(self) -> Path:
+        return self.home / CLUSTER / "inventory.yml"
+
+    @property
+    def vault(self) -> Path:
+        return self.home / CLUSTER / "group_vars" / CLUSTER / "vault.yml"
+
+    def play_lab(self, playbook: str, **more: t.Any) -> None:
+        own = {"lab_name": self.name, "lab_subnet": self.subnet, "lab_directory": str(self.lab.directory)}
+        play(playbook, "localhost,", {**own, "lab_compile_once": True, **more})
+
+    def rent(self, *hosts: str) -> None:
+        """Start these hosts, or empty ones in place of destroyed ones."""
+        self.play_lab("lab_up", lab_wanted_hosts=[*hosts, STORE])
+        authority = (self.lab.directory / "pki/ca.crt").read_text(encoding="utf-8")
+        for host in hosts:
+            self.lab.said(
+                host, "echo %s >/usr/local/share/ca-certificates/store.crt; update-ca-certificates", authority
+            )
+            self.lab.said(host, "systemctl is-active relay || systemd-run --unit=relay python3 -c %s", RELAY)
+
+    def destroy(self, host: str) -> None:
+        subprocess.run(self.lab.podman(host, "rm", "--force", "--time=0", "--volumes"), check=True)
+
+    def move_in(self, tarball: Path | None) -> None:
+        """Install the collection into an empty folder. Without a tarball, Ansible finds this checkout."""
+        shutil.rmtree(self.home, ignore_errors=True)
+        self.home.mkdir(parents=True)
+        entries = [
+            f"Host {host}\n HostName {self.lab.variable(host, 'ansible_host')}\n User root\n"
+            f" IdentityFile {self.lab.directory}/ssh/id_ed25519\n"
+            f" UserKnownHostsFile {self.lab.directory}/ssh/known_hosts\n"
+            for host in HOSTS
+        ]
+        (self.home / "ssh_config").write_text("".join(entries), encoding="utf-8")
+        if tarball:
+            self._run([str(PLAYBOOK.with_name("ansible-galaxy")), "collection", "install", "--no-deps", str(tarball)])
+
+    def init(self, *hosts: str) -> None:
+        self.succeed("init", "-i", ",".join(hosts) + ",")
+
+    def fill_in(self) -> int:
+        """Write the bucket and a mail address. Returns the number of lines that the owner has written or changed."""
+        port, bucket = (self.lab.variable(STORE, f"lab_s3_{name}") for name in ("port", "bucket"))
+        secrets = self.lab.secrets
+        return self.edit(
+            self.inventory,
+            {
+                'endpoint: ""': f"endpoint: {STORE}\n        port: {port}",
+                'bucket: ""': f"bucket: {bucket}",
+                'to: ""': "to: dba@example.org",
+            },
+        ) + self.edit(
+            self.vault,
+            {
+                'vault_s3_key: ""': f"vault_s3_key: {secrets['lab_s3_key']}",
+                'vault_s3_secret: ""': f"vault_s3_secret: {secrets['lab_s3_key_secret']}",
+            },
+        )
+
+    @staticmethod
+    def edit(path: Path, changes: t.Mapping[str, str]) -> int:
+        before = after = path.read_text(encoding="utf-8")
+        for old, new in changes.items():
+            assert old in after, old
+            after = after.replace(old, new, 1)
+        path.write_text(after, encoding="utf-8")
+        return sum(line.startswith("+ ") for line in difflib.ndiff(before.splitlines(), after.splitlines()))
+
+    def run(self, playbook: str, *options: str, **variables: t.Any) -> subprocess.CompletedProcess[str]:
+        named = {} if playbook == "site" else {"cluster": CLUSTER}
+        given = {f"resilience_{name}": value for name, value in {**named, **variables}.items()}
+        inventory = [] if "-i" in options else ["-i", f"{CLUSTER}/inventory.yml"]
+        return self._run(
+            [str(PLAYBOOK), *inventory, f"fraiseql.resilience.{playbook}", "-e", json.dumps(given), *options]
+        )
+
+    def succeed(self, playbook: str, *options: str, **variables: t.Any) -> str:
+        done = self.run(playbook, *options, **variables)
+        if done.returncode != 0:
+            pytest.fail(done.stdout[-5000:], pytrace=False)
+        return done.stdout
+
+    def operate(self, playbook: str, **variables: t.Any) -> str:
+        return self.succeed(playbook, confirm=CLUSTER, **variables)
+
+    def primary(self, *hosts: str) -> str:
+        [primary] = [host for host in hosts if self.lab.value(host, "SELECT pg_is_in_recovery()") == "f"]
+        return primary
+
+    def writer(self, *gateways: str, patience: float = 30) -> Witness:
+        """A client on the store's host, which knows these gateways. It writes to a table with their names."""
+        password = yaml.safe_load(self.vault.read_text(encoding="utf-8"))["resilience_probe_password"]
+        dsn = f"host={','.join(gateways)} port=6432 dbname=resilience user=resilience_probe password={password}"
+        return Witness(self.lab, dsn, interval=0.05, patience=patience, origin=STORE, table=table_of(*gateways))
+
+    def lost(self, writer: Witness, primary: str) -> set[int]:
+        rows = self.lab.sql(primary, f"SELECT number FROM resilience.{writer.table}", "resilience")
+        return {one.number for one in writer.acked()} - {int(number) for [number] in rows}
+
+    def _run(self, command: list[str]) -> subprocess.CompletedProcess[str]:
+        own = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
+        own |= {"ANSIBLE_HOME": str(self.home / ".ansible"), "ANSIBLE_SSH_COMMON_ARGS": f"-F {self.home}/ssh_config"}
+        log = self.home / "commands.log"
+        with log.open("a", encoding="utf-8") as out:
+            print("$", shlex.join(command), file=out, flush=True)
+            begin = out.tell()
+            done = subprocess.run(
+                command, cwd=self.home, env=own, stdin=subprocess.DEVNULL, stdout=out, stderr=out, timeout=RUN_SECONDS,
+                check=False,
+            )  # fmt: skip
+        return subprocess.CompletedProcess(command, done.returncode, log.read_bytes()[begin:].decode())
+
+
+def table_of(*gateways: str) -> str:
+    return "_".join(["drill", *gateways]).replace("-", "")
+
+
+def build(folder: Path) -> Path:
+    command = [PLAYBOOK.with_name("ansible-galaxy"), "collection", "build", "--output-path", folder]
+    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)
+    [tarball] = folder.glob("*.tar.gz")
+    return tarball
+
+
+@contextlib.contextmanager
+def rented(site: SmallSite, tarball: Path, *hosts: str) -> t.Iterator[SmallSite]:
+    site.play_lab("lab_down")
+    try:
+        site.rent(*hosts)
+        site.move_in(tarball)
+        yield site
+    finally:
+        site.play_lab("lab_down")
