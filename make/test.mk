@@ -10,9 +10,9 @@ LAB_TESTS = $(SCENARIOS:%=lab-test-%)
 # Number of parts of `make test` that run at the same time. With JOBS=1, their output appears at once, not when a part ends.
 JOBS ?= 2
 # This order uses two cores evenly, and shows a lint error within minutes.
-PARTS = $(LAB_TESTS) lint slow sanity unit
+PARTS = $(LAB_TESTS) lint slow small sanity unit
 
-.PHONY: test test-fast lint unit slow sanity docs lab-test acceptance $(LAB_TESTS)
+.PHONY: test test-fast lint unit slow small sanity docs lab-test acceptance $(LAB_TESTS)
 
 test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and the molecule scenarios of SCENARIOS
 	$(MAKE) --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target) $(PARTS)
@@ -53,6 +53,9 @@ slow: setup ## Run the tests that create PostgreSQL servers and pgBackRest repos
 	scripts/debian_packages.sh $(SERVERS)
 	$(IN_VENV) pytest -m 'slow and not acceptance' --numprocesses 2 --dist loadfile --no-loadscope-reorder
 
+small: setup ## Follow the quick start on one host with Debian 12, then restore onto an empty host
+	$(IN_VENV) pytest -m acceptance tests/acceptance/test_small_layouts.py -k one_host
+
 # Sanity tests to skip, because `make lint` checks the same files with ruff, yamllint and shellcheck. `make acceptance` runs them.
 REPEATED := pep8 pylint shellcheck yamllint
 
@@ -85,6 +88,7 @@ ONLY ?=
 
 acceptance: setup ## Run the tests that take too long for CI (hours), and write docs/acceptance.json. ONLY="drills or plans": some of them
 	scripts/debian_packages.sh $(SERVERS) $(MONITORING)
+	command -v npm >/dev/null || scripts/debian_packages.sh npm
 	$(if $(ONLY),,rm -f docs/acceptance.json)
 	$(IN_VENV) RESILIENCE_VERDICTS=$(CURDIR)/docs/acceptance.json \
 	  pytest -m acceptance tests/acceptance tests/unit $(if $(ONLY),-k '$(ONLY)') </dev/null

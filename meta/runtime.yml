@@ -48,6 +48,7 @@ action_groups:
     - pgbackrest_stanza
     - pgbackrest_verify_info
     - postgresql_accounts
+    - prerequisites_info
     - promotion
     - readiness_info
     - received_wal
@@ -138,6 +139,8 @@ plugin_routing:
     pgbackrest_verify_info:
       action_plugin: fraiseql.resilience.require
     postgresql_accounts:
+      action_plugin: fraiseql.resilience.require
+    prerequisites_info:
       action_plugin: fraiseql.resilience.require
     promotion:
       action_plugin: fraiseql.resilience.require

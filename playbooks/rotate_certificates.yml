@@ -17,12 +17,26 @@
   tasks:
     - name: Check that the inventory names the host's new certificate
       fraiseql.resilience.require:
-        that: resilience_tls_cert is defined or resilience_tls_ca_key is not defined
+        that: not resilience_host.issued
         message: "{{ inventory_hostname }} makes its own key, and the playbook site renews its certificate"
         next_step: >-
-          after a leak, put a new authority into resilience_tls_ca and resilience_tls_ca_key, and delete {{ directory }}/host.key on the
+          after a leak, put a new authority into resilience_tls_ca and resilience_tls_ca_key, and delete {{ directory }}/*.key on the
           host. Then run the playbook site. Connections between the hosts fail until all have their new certificates
         next_playbook: site
+
+    - name: Read whether etcd accepts only issued certificates
+      fraiseql.resilience.shell_info:
+        cmd: grep -s ALLOWED_HOSTNAME /etc/default/etcd || true
+      register: peers_named
+      when: "'etcd' in resilience_host.roles"
+
+    - name: Check that etcd's peers would accept the new certificate
+      fraiseql.resilience.require:
+        that: peers_named.stdout | default('') | length == 0
+        message: etcd on {{ inventory_hostname }} accepts only peers with issued certificates, so it would lose its quorum
+        next_step: >-
+          on one etcd host after the other, delete {{ peers_named.stdout | default('') }} in /etc/default/etcd, and restart etcd. Then run this
+          command again, and the playbook site
 
     - name: Check whether this collection installed a certificate
       ansible.builtin.stat:

@@ -39,6 +39,14 @@
     - name: Find the roles that have something to do
       ansible.builtin.import_tasks: tasks/site/find_roles.yml
 
+    - name: Check what the setup needs from outside of the hosts
+      ansible.builtin.include_tasks: tasks/site/check_prerequisites.yml
+      vars:
+        site_new_hosts: >-
+          {{ ansible_play_hosts | map('extract', hostvars) | rejectattr('__resilience_known.stdout', 'contains', '"cluster"')
+             | map(attribute='inventory_hostname') }}
+      when: hostvars.localhost.site_plan.any | default([]) | length > 0
+
     - name: Check that the setup replaces no files of other software
       ansible.builtin.include_role:
         name: fraiseql.resilience.cluster

@@ -7,7 +7,14 @@ breaking_changes:
   - repository_audit, repository_restore - ``resilience_s3_ca_file`` defaults to the system's authorities.
   - switchover - all gateways hold their clients, so ``resilience_accept_unheld`` is removed.
   - observer - ledgers are in ``/var/lib/fraiseql-resilience-probe``. Run ``site`` before the next operation.
+security_fixes:
+  - tls - with issued certificates, monitoring has its own key, which pgBackRest and etcd's peers refuse.
+  - patroni - a change through the REST API also needs a password, which only root and postgres can read.
 minor_changes:
+  - site - tries new stores, mail servers, ports, disks and certificates before the first change, and names all problems together.
+  - gateway - ``gateway_session_databases`` chooses session pooling, and ``gateway_virtual_address`` shares one address with keepalived.
+  - etcd - ``site`` and ``rejoin`` put a new host in the place of a lost one.
+  - cluster - ``resilience_postgresql_org_packages`` adds the packages of postgresql.org. It is not yet tested.
   - tls - with ``resilience_tls_ca_key``, hosts make their own keys, and ``site`` issues and renews their certificates.
   - site - ends with what the layout survives, what it does not, and which addition helps most.
   - operations - with several observers, an operation runs on one that answers.

@@ -130,7 +130,7 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         ],
         "gateway": [
             tls, "/etc/haproxy/haproxy.cfg", "/etc/pgbouncer/*", f"{OWN}/gateway*", f"{UNITS}/haproxy.service.d/*",
-            f"{UNITS}/pgbouncer.service.d/*", f"{STATE}-gateway",
+            f"{UNITS}/pgbouncer.service.d/*", f"{STATE}-gateway", "/etc/keepalived/keepalived.conf",
             *programs("hold_clients", "keep_sessions", "login_secrets", "timed_line", "try_haproxy", "try_pgbouncer"),
         ],
         "observer": [
@@ -168,7 +168,7 @@ def _units(layout: Layout, host: Host) -> dict[str, list[str]]:
         "pgbackrest": ["pgbackrest.service"] * bool(layout["repository_host"])
         + ["resilience-receivewal.service"] * receives,
         "patroni": [patroni],
-        "gateway": ["haproxy.service", "pgbouncer.service"],
+        "gateway": ["haproxy.service", "pgbouncer.service"] + ["keepalived.service"] * bool(layout["virtual_address"]),
         "health": ["resilience-health.socket", "resilience-health.service"],
         "responder": ["resilience-responder.service"],
         "monitoring": [f"{package}.service" for package in host["packages"]["monitoring"]]

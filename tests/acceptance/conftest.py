@@ -25,6 +25,7 @@ from lab_hosts import Lab
 from labs import FOLDER, FRESH, FRESH_PATRONI, LAB
 from rounds import Bench
 from saved_lab import SavedLab
+from small_site import build
 
 HERE = Path(__file__).parent
 #: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
@@ -103,6 +104,12 @@ def patroni_lab(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> t.Iterato
         if lab.engine != "patroni":
             following.follow(scene, following.command(scene, following.play("site", ha_engine="patroni")))
         yield Lab(lab.directory)
+
+
+@pytest.fixture(scope="session")
+def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The collection's tarball."""
+    return build(tmp_path_factory.mktemp("built"))
 
 
 @pytest.fixture

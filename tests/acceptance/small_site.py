@@ -28,7 +28,12 @@ from witness import Witness
 
 CLUSTER, STORE = "orders", "store-b"
 HOSTS = ("pg-a1", "pg-a2", "pg-b1")
+NAMES = ("one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure")
+RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600
+RESTARTS = ("-e", "postgresql_restart_allowed=true", "-e", "postgresql_restart_primary_allowed=true")
+ROWS = "CREATE TABLE invoices AS SELECT generate_series(1, 1000) AS number"
+COUNT = "SELECT count(*) FROM invoices"
 MAIL = "/var/tmp/mail"
 RELAY = f"""
 import socketserver
@@ -41,16 +46,18 @@ class Relay(socketserver.StreamRequestHandler):
                 with open("{MAIL}", "ab") as mail:
                     mail.writelines(iter(self.rfile.readline, b".\\r\\n"))
             self.wfile.write(b"221 bye\\r\\n" if line.startswith(b"QUIT") else b"250 ok\\r\\n")
+socketserver.ThreadingTCPServer.allow_reuse_address = True
 socketserver.ThreadingTCPServer(("127.0.0.1", 25), Relay).serve_forever()
 """
 
 
 @dataclass(frozen=True)
 class SmallSite:
-    """``name`` and ``subnet`` are those of its lab."""
+    """``name``, ``subnet`` and Debian's ``release`` are those of its lab."""
 
     name: str
     subnet: str
+    release: str = "trixie"
 
     @property
     def lab(self) -> Lab:
@@ -71,7 +78,7 @@ class SmallSite:
 
     def play_lab(self, playbook: str, **more: t.Any) -> None:
         own = {"lab_name": self.name, "lab_subnet": self.subnet, "lab_directory": str(self.lab.directory)}
-        play(playbook, "localhost,", {**own, "lab_compile_once": True, **more})
+        play(playbook, "localhost,", {**own, "lab_debian_release": self.release, "lab_compile_once": True, **more})
 
     def rent(self, *hosts: str) -> None:
         """Start these hosts, or empty ones in place of destroyed ones."""
@@ -81,7 +88,10 @@ class SmallSite:
             self.lab.said(
                 host, "echo %s >/usr/local/share/ca-certificates/store.crt; update-ca-certificates", authority
             )
-            self.lab.said(host, "systemctl is-active relay || systemd-run --unit=relay python3 -c %s", RELAY)
+            self.start_relay(host)
+
+    def start_relay(self, host: str) -> None:
+        self.lab.said(host, "systemctl is-active relay || systemd-run --unit=relay python3 -c %s", RELAY)
 
     def destroy(self, host: str) -> None:
         subprocess.run(self.lab.podman(host, "rm", "--force", "--time=0", "--volumes"), check=True)
@@ -122,6 +132,10 @@ class SmallSite:
             },
         )
 
+    def set(self, **variables: t.Any) -> None:
+        """Add variables to the cluster. They override those of the inventory file."""
+        self.vault.with_name("own.yml").write_text(yaml.safe_dump(variables), encoding="utf-8")
+
     @staticmethod
     def edit(path: Path, changes: t.Mapping[str, str]) -> int:
         before = after = path.read_text(encoding="utf-8")
@@ -132,8 +146,8 @@ class SmallSite:
         return sum(line.startswith("+ ") for line in difflib.ndiff(before.splitlines(), after.splitlines()))
 
     def run(self, playbook: str, *options: str, **variables: t.Any) -> subprocess.CompletedProcess[str]:
-        named = {} if playbook == "site" else {"cluster": CLUSTER}
-        given = {f"resilience_{name}": value for name, value in {**named, **variables}.items()}
+        cluster = {} if playbook == "site" else {"cluster": CLUSTER}
+        given = {f"resilience_{name}": value for name, value in {**cluster, **variables}.items()}
         inventory = [] if "-i" in options else ["-i", f"{CLUSTER}/inventory.yml"]
         return self._run(
             [str(PLAYBOOK), *inventory, f"fraiseql.resilience.{playbook}", "-e", json.dumps(given), *options]
@@ -154,9 +168,12 @@ class SmallSite:
 
     def writer(self, *gateways: str, patience: float = 30) -> Witness:
         """A client on the store's host, which knows these gateways. It writes to a table with their names."""
+        table = table_of(*gateways)
+        return Witness(self.lab, self.dsn(*gateways), interval=0.05, patience=patience, origin=STORE, table=table)
+
+    def dsn(self, *gateways: str) -> str:
         password = yaml.safe_load(self.vault.read_text(encoding="utf-8"))["resilience_probe_password"]
-        dsn = f"host={','.join(gateways)} port=6432 dbname=resilience user=resilience_probe password={password}"
-        return Witness(self.lab, dsn, interval=0.05, patience=patience, origin=STORE, table=table_of(*gateways))
+        return f"host={','.join(gateways)} port=6432 dbname=resilience user=resilience_probe password={password}"
 
     def lost(self, writer: Witness, primary: str) -> set[int]:
         rows = self.lab.sql(primary, f"SELECT number FROM resilience.{writer.table}", "resilience")
@@ -165,6 +182,8 @@ class SmallSite:
     def _run(self, command: list[str]) -> subprocess.CompletedProcess[str]:
         own = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
         own |= {"ANSIBLE_HOME": str(self.home / ".ansible"), "ANSIBLE_SSH_COMMON_ARGS": f"-F {self.home}/ssh_config"}
+        # Ansible shares SSH connections by the host's name, and the hosts of all sites have the same names.
+        own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = f"~/.ansible/cp/{self.name}"
         log = self.home / "commands.log"
         with log.open("a", encoding="utf-8") as out:
             print("$", shlex.join(command), file=out, flush=True)
@@ -176,8 +195,13 @@ class SmallSite:
         return subprocess.CompletedProcess(command, done.returncode, log.read_bytes()[begin:].decode())
 
 
+def named(name: str) -> SmallSite:
+    """Each test has its own lab, so that two can run at the same time."""
+    return SmallSite(f"small-{name}", f"198.18.{128 + 4 * NAMES.index(name)}.0/22", RELEASES.get(name, "trixie"))
+
+
 def table_of(*gateways: str) -> str:
-    return "_".join(["drill", *gateways]).replace("-", "")
+    return "_".join(["drill", *gateways]).replace("-", "").replace(".", "")
 
 
 def build(folder: Path) -> Path:
@@ -196,3 +220,32 @@ def rented(site: SmallSite, tarball: Path, *hosts: str) -> t.Iterator[SmallSite]
         yield site
     finally:
         site.play_lab("lab_down")
+
+
+def begin(site: SmallSite, *hosts: str) -> int:
+    """Follow the quick start, which must end green at the first try. Returns the lines that the owner has written."""
+    site.init(*hosts)
+    page = (TOP / "docs/quick-start.md").read_text(encoding="utf-8")
+    for number, host in enumerate(hosts, 1):
+        page = page.replace(f"    db{number}:", f"    {host}:")
+    proposed = site.inventory.read_text(encoding="utf-8")
+    adopts = "resilience_adopt" in proposed
+    assert adopts or proposed in page
+    lines = site.fill_in()
+    site.succeed("site", *(RESTARTS if adopts else []))
+    for playbook in ["backup"] * adopts + ["verify", "status"]:
+        site.succeed(playbook)
+    assert any("TEST" in site.lab.said(host, "cat %s || true", MAIL) for host in hosts)
+    return lines
+
+
+def come_back(site: SmallSite, *hosts: str, **variables: t.Any) -> None:
+    """Destroy all hosts, and restore the cluster onto empty ones."""
+    primary = site.primary(*hosts)
+    site.lab.sql(primary, ROWS)
+    site.lab.said(primary, "runuser -u postgres -- pgbackrest --stanza=orders check")
+    for host in hosts:
+        site.destroy(host)
+    site.rent(*hosts)
+    site.operate("restore", accept_loss="all hosts are lost", **variables)
+    assert [site.lab.value(host, COUNT) for host in hosts] == ["1000"] * len(hosts)

@@ -1,167 +1,184 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/quick-start.md, from the built collection, on one, two and three hosts. Then hosts are destroyed."""
+"""docs/quick-start.md, from the built collection, on one, two and three hosts. Then hosts are destroyed.
+
+tests/bench/small_sites.py counts the recorded properties. CI runs the test of one host, on Debian 12.
+"""
 
 from __future__ import annotations
 
 import contextlib
-import subprocess
+import re
+import shlex
 import time
 import typing as t
 from pathlib import Path
 
 import pytest
 import yaml
+from hand_made import Cluster
 from lab_hosts import eventually
-from labs import TOP
-from small_site import HOSTS, MAIL, STORE, SmallSite, build, rented
+from small_site import COUNT, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented
 
-ONE, TWO, THREE = HOSTS[:1], HOSTS[:2], HOSTS
-#: Each test has its own lab, so that two can run at the same time.
-SITES = {
-    name: SmallSite(f"small-{name}", f"198.18.{128 + 4 * number}.0/22")
-    for number, name in enumerate(("one", "two", "three", "adopted", "stores"))
-}
-ROWS = "CREATE TABLE invoices AS SELECT generate_series(1, 1000) AS number"
-COUNT = "SELECT count(*) FROM invoices"
+Record = t.Callable[[str, object], None]
+
+TLS = "/etc/fraiseql-resilience/tls"
 
 
-@pytest.fixture(scope="module")
-def tarball(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return build(tmp_path_factory.mktemp("built"))
-
-
-def begin(site: SmallSite, hosts: t.Sequence[str]) -> None:
-    """Follow the quick start. It must end green at the first try."""
-    site.init(*hosts)
-    assert site.inventory.read_text(encoding="utf-8") in on_the_page(hosts)
-    assert site.fill_in() <= 10
-    site.succeed("site")
-    site.succeed("verify")
-    site.succeed("status")
-    assert any("TEST" in site.lab.said(host, "cat %s || true", MAIL) for host in hosts)
-
-
-def on_the_page(hosts: t.Sequence[str]) -> str:
-    page = (TOP / "docs/quick-start.md").read_text(encoding="utf-8")
-    for number, host in enumerate(hosts, 1):
-        page = page.replace(f"    db{number}:", f"    {host}:")
-    return page
-
-
-def archive(site: SmallSite, primary: str) -> None:
-    site.lab.said(primary, "runuser -u postgres -- pgbackrest --stanza=orders check")
-
-
-def test_one_host_is_green_and_comes_back_on_an_empty_host(tarball: Path) -> None:
-    [host] = ONE
-    with rented(SITES["one"], tarball, host) as site:
-        begin(site, ONE)
-        assert "no role had work" in site.succeed("site")
-        site.lab.sql(host, ROWS)
-        archive(site, host)
-        site.destroy(host)
-        site.rent(host)
-        assert "resilience_accept_loss" in site.run("restore", confirm="orders").stdout
-        site.operate("restore", accept_loss="the host is lost")
-        assert site.lab.value(host, COUNT) == "1000"
-        site.succeed("status")
-
-
-def test_two_hosts_survive_the_loss_of_the_primary(tarball: Path) -> None:
-    with rented(SITES["two"], tarball, *TWO) as site:
-        begin(site, TWO)
-        lost, left = TWO
-        with site.writer(lost, left, patience=3) as writer:
-            site.destroy(lost)
-            site.operate("failover")
-            writer.await_acks(20, since=time.monotonic())
-        assert site.lost(writer, left) == set()
-        site.rent(lost)
-        site.operate("rejoin")
-        for host in TWO:
-            site.lab.said(host, "systemctl start resilience-backup@1-incr resilience-verify@quick-1")
-        assert f"{left} takes the backups" in site.lab.said(lost, "journalctl --unit resilience-backup@1-incr")
-        assert f"{lost} runs the restore tests" in site.lab.said(left, "journalctl --unit resilience-verify@quick-1")
-        site.succeed("status")
-
-
-def test_three_hosts_switch_over_without_an_error_and_fail_over_by_themselves(tarball: Path) -> None:
-    with rented(SITES["three"], tarball, *THREE) as site:
-        begin(site, THREE)
+def test_three_hosts_survive_the_loss_of_each_and_of_all(built: Path, record_property: Record) -> None:
+    with rented(named("three"), built, *HOSTS) as site:
+        record_property("lines", begin(site, *HOSTS))
+        check_monitoring_changes_nothing(site, *HOSTS[:2])
         with contextlib.ExitStack() as stack:
-            writers = [stack.enter_context(site.writer(gateway)) for gateway in THREE]
+            writers = [stack.enter_context(site.writer(gateway)) for gateway in HOSTS]
             site.operate("switchover")
-        assert [writer.failed() for writer in writers] == [0, 0, 0]
-        lost = site.primary(*THREE)
-        left = [host for host in THREE if host != lost]
-        with site.writer(lost, *left, patience=3) as writer:
-            site.destroy(lost)
-            writer.await_acks(20, since=time.monotonic(), seconds=300)
-        assert site.lost(writer, eventually(lambda: site.primary(*left), seconds=60)) == set()
-
-
-def test_a_running_server_without_checksums_is_adopted(tarball: Path) -> None:
-    [host] = ONE
-    with rented(SITES["adopted"], tarball, host) as site:
-        site.lab.said(host, "pg_createcluster $(ls /usr/lib/postgresql) main --start")
-        site.lab.sql(host, ROWS)
-        site.init(host)
-        site.fill_in()
-        site.succeed("site", "-e", "postgresql_restart_allowed=true", "-e", "postgresql_restart_primary_allowed=true")
-        for playbook in ("backup", "verify", "status"):
-            site.succeed(playbook)
-        assert site.lab.value(host, COUNT) == "1000"
-
-
-def test_sftp_and_a_directory_restore_to_a_time_and_a_certificate_is_renewed(tarball: Path) -> None:
-    [host] = ONE
-    with rented(SITES["stores"], tarball, host) as site:
-        site.init(host)
-        inventory = yaml.safe_load(site.inventory.read_text(encoding="utf-8"))
-        del inventory["orders"]["vars"]["monitoring_receivers"]
-        inventory["orders"]["vars"]["pgbackrest_repositories"] = [sftp(site, host), {"type": "posix", "path": "/srv/b"}]
-        site.inventory.write_text(yaml.safe_dump(inventory), encoding="utf-8")
-        site.lab.said(host, "install -d -o postgres /srv/b")
+        failed = sum(writer.failed() for writer in writers)
+        record_property("failed_transactions", failed)
+        assert failed == 0
+        for lost in sorted(HOSTS, key=site.primary(*HOSTS).__ne__):
+            lose(site, lost, HOSTS, lambda: None)
+            record_property(f"lost {lost}", "survived")
+        come_back(site, *HOSTS, ha_engine="manual")
         site.succeed("site")
-        site.succeed("verify", verify_level="full")
-        site.lab.sql(host, ROWS)
-        for repo in (1, 2):
-            before = site.lab.value(host, "SELECT now()")
-            site.lab.sql(host, "DELETE FROM invoices")
-            site.operate("restore", restore_type="time", restore_target=before, restore_repo=repo)
-            assert site.lab.value(host, COUNT) == "1000"
-        shorten_certificate(site, host)
-        site.succeed("site")
-        site.lab.said(
-            host, "openssl s_client -starttls postgres localhost:5432 </dev/null | openssl x509 -checkend 40000000"
-        )
         site.succeed("status")
+        record_property("all_lost", "restored")
 
 
-def sftp(site: SmallSite, host: str) -> dict[str, str]:
-    """Let postgres log in to OpenSSH on the store's host."""
-    made = f"ssh-keygen -q -t ed25519 -N '' -f .ssh/id; ssh-keyscan {STORE} >.ssh/known_hosts; cat .ssh/id.pub"
-    key = site.lab.said(host, "runuser --login postgres -c %s", f"mkdir -p .ssh; {made}").splitlines()[-1]
-    site.lab.said(STORE, "useradd -m -p '*' keeper; mkdir ~keeper/.ssh; echo %s >~keeper/.ssh/authorized_keys", key)
-    home = site.lab.said(STORE, "echo ~keeper")
-    return {
-        "type": "sftp",
-        "endpoint": STORE,
-        "user": "keeper",
-        "key_file": "/var/lib/postgresql/.ssh/id",
-        "path": f"{home}/b",
-    }
+def check_monitoring_changes_nothing(site: SmallSite, host: str, other: str) -> None:
+    """The user prometheus of an observer has the strongest key of monitoring."""
+
+    def status(key: str, *words: str) -> str:
+        login = f"--cacert {TLS}/ca.crt --cert {TLS}/{key}.crt --key {TLS}/{key}.key"
+        user = "prometheus" if key == "monitoring" else "root"
+        ask = f"runuser -u {user} -- curl --http1.1 -s -o /dev/null -w %s {login} {' '.join(words)} || true"
+        return site.lab.said(host, ask, "%{http_code}")
+
+    assert site.lab.on(host).run(f"runuser -u prometheus -- cat {TLS}/host.key").rc != 0
+    assert status("monitoring", "-X POST", f"https://{host}:8009/reload") == "401"
+    assert [status(key, f"https://{other}:2380/version") for key in ("host", "monitoring")] == ["200", "000"]
 
 
-def shorten_certificate(site: SmallSite, host: str) -> None:
-    """Let PostgreSQL use a certificate of the same authority that ends in ten days."""
-    path = "/etc/fraiseql-resilience/tls/host.crt"
-    (site.home / "ca.key").write_text(yaml.safe_load(site.vault.read_text(encoding="utf-8"))["resilience_tls_ca_key"])
-    short = subprocess.run(
-        ["openssl", "x509", "-CA", "orders/ca.crt", "-CAkey", "ca.key", "-days", "10"],
-        input=site.lab.said(host, "cat %s", path), cwd=site.home, capture_output=True, text=True, check=True,
-    )  # fmt: skip
-    site.lab.said(host, "echo %s >%s", short.stdout, path)
-    site.lab.sql(host, "SELECT pg_reload_conf()")
+def lose(site: SmallSite, lost: str, hosts: t.Sequence[str], act: t.Callable[[], object]) -> None:
+    """Destroy a host while a client writes through its gateway. Then replace it."""
+    left = [host for host in hosts if host != lost]
+    with site.writer(lost, *left, patience=3) as writer:
+        site.destroy(lost)
+        act()
+        writer.await_acks(20, since=time.monotonic(), seconds=300)
+    assert site.lost(writer, eventually(lambda: site.primary(*left), seconds=60)) == set()
+    site.rent(lost)
+    site.operate("rejoin")
+
+
+def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_property: Record) -> None:
+    first, second = hosts = HOSTS[:2]
+    with rented(named("two"), built, *hosts) as site:
+        record_property("lines", begin(site, *hosts))
+        with site.writer(second, first, patience=3) as writer:
+            site.destroy(second)
+            site.edit(site.inventory, {f"    {second}:\n": ""})
+            site.succeed("site")
+            writer.await_acks(20, since=time.monotonic())
+        assert site.lost(writer, first) == set()
+        site.rent(second)
+        site.edit(site.inventory, {"  vars:": f"    {second}:\n  vars:"})
+        with site.writer(first) as writer:
+            site.succeed("site")
+        assert site.lost(writer, first) == set()
+        record_property("failed_while_growing", writer.failed())
+        record_property(f"lost {second}", "survived")
+        lose(site, first, hosts, lambda: follow_detect(site))
+        record_property(f"lost {first}", "survived")
+        for host in hosts:
+            site.lab.said(host, "systemctl start resilience-backup@1-incr resilience-verify@quick-1")
+        assert f"{second} takes the backups" in site.lab.said(first, "journalctl --unit resilience-backup@1-incr")
+        assert f"{first} runs the restore tests" in site.lab.said(second, "journalctl --unit resilience-verify@quick-1")
+        site.succeed("status")
+        come_back(site, *hosts)
+        site.succeed("status")
+        record_property("all_lost", "restored")
+
+
+def follow_detect(site: SmallSite) -> None:
+    assert "Likeliest runbook: primary_host_lost" in site.succeed("detect")
+    site.operate("failover")
+
+
+def test_one_host_is_green_and_comes_back_on_an_empty_host(built: Path, record_property: Record) -> None:
+    host = HOSTS[0]
+    with rented(named("one"), built, host) as site:
+        record_property("lines", begin(site, host))
+        assert "no role had work" in site.succeed("site")
+        come_back(site, host)
+        site.succeed("status")
+        record_property("all_lost", "restored")
+
+
+@pytest.mark.parametrize("count", [3, 2, 1])
+def test_running_servers_are_adopted(built: Path, record_property: Record, count: int) -> None:
+    hosts = HOSTS[:count]
+    with rented(named(f"adopted{count}"), built, *hosts) as site:
+        if count == 1:
+            # As Debian's package makes it: without checksums, and only for localhost.
+            site.lab.said(hosts[0], "pg_createcluster $(ls /usr/lib/postgresql) main --start")
+        else:
+            Cluster(standbys=hosts[1:], archives=False).build(site.lab)
+        site.lab.sql(hosts[0], ROWS)
+        record_property("lines", begin(site, *hosts))
+        assert [site.lab.value(host, COUNT) for host in hosts] == ["1000"] * count
+
+
+def test_bad_input_is_refused_then_two_gateways_share_an_address_and_pool_sessions(built: Path) -> None:
+    hosts = HOSTS[:2]
+    with rented(named("gateways"), built, *hosts) as site:
+        site.init(*hosts)
+        site.fill_in()
+        check_bad_input(site, *hosts)
+        check_gateways(site, *hosts)
+
+
+def check_gateways(site: SmallSite, *hosts: str) -> None:
+    address = site.subnet.replace(".0/22", ".100")
+    shop = {"name": "shop", "password": "of-the-shop", "database": "shop"}
+    site.set(gateway_virtual_address=address, gateway_session_databases=["shop"], postgresql_application_roles=[shop])
+    assert f"host={address} port=6432" in site.succeed("site")
+    dsn = f"postgresql://shop:of-the-shop@{address}:6432/shop"
+    # A session that stays open, and idle. With transaction pooling, it would hold no server connection.
+    client = ["psql", dsn, "--command=LISTEN news", "--command=\\! sleep 3600"]
+    site.lab.said(STORE, f"systemd-run --unit=listener {shlex.join(client)}")
+    [holder] = [host for host in hosts if f" {address}/" in site.lab.said(host, "ip -o address")]
+    servers = "runuser -u postgres -- psql -XAt -p 6432 -U pgbouncer pgbouncer -c 'SHOW SERVERS'"
+    listens = "SELECT count(*) FROM pg_stat_activity WHERE query = 'LISTEN news' AND state = 'idle'"
+    assert eventually(lambda: site.lab.value(site.primary(*hosts), listens) == "1", seconds=60)
+    assert re.search(r"\|shop\|shop\|(none\|)?active\|", site.lab.said(holder, servers))
+    with site.writer(address) as writer:
+        site.operate("switchover")
+    assert writer.failed() == 0
+    site.lab.said(holder, "systemctl stop pgbouncer")
+    [other] = set(hosts) - {holder}
+    assert eventually(lambda: f" {address}/" in site.lab.said(other, "ip -o address"), seconds=60)
+    login = f"{site.dsn(address)} sslmode=verify-full sslrootcert={TLS}/ca.crt"
+    assert eventually(lambda: site.lab.on(holder).run("psql %s -c 'SELECT 1'", login).rc == 0, seconds=60)
+
+
+def check_bad_input(site: SmallSite, first: str, second: str) -> None:
+    """Five mistakes at once. Afterwards, they are repaired."""
+    [store] = yaml.safe_load(site.inventory.read_text(encoding="utf-8"))["orders"]["vars"]["pgbackrest_repositories"]
+    site.set(
+        pgbackrest_repositories=[store | {"bucket": "misspelt"}, store | {"secret": "not the secret"}],
+        resilience_postgresql_data_directory="/dev/shm/data",
+    )
+    closed = "table inet closed { chain input { type filter hook input priority 0; tcp dport 5432 drop; }; }"
+    site.lab.said(second, "systemctl stop relay; nft add %s", closed)
+    for options in (["--check"], []):
+        done = site.run("site", *options)
+        assert done.returncode != 0
+        for named_there in (
+            "bucket misspelt", "Correct secret", f"{first}: TCP port 5432 of {second}", f"{second}: The mail server",
+            "/dev/shm/data has",
+        ):  # fmt: skip
+            assert named_there in done.stdout
+    assert not any(site.lab.on(host).file("/etc/fraiseql-resilience").exists for host in (first, second))
+    site.lab.said(second, "nft delete table inet closed")
+    site.start_relay(second)

@@ -57,6 +57,7 @@ import runbooks
 import site_drift
 import site_speed
 import slow_series
+import small_sites
 import soaked
 import verify_standard
 import window
@@ -103,6 +104,7 @@ MEASUREMENTS = {
     "region_diverged": Measurement(ours=rounds.region_diverged, rounds=3),
     "bad_changes": Measurement(ours=bad_changes.survived, reference=bad_changes.total, rounds=1, here=True),
     "adoption": Measurement(ours=adoptions.recorded, reference=adoptions.total, rounds=1, here=True),
+    "small_sites": Measurement(ours=small_sites.recorded, reference=small_sites.total, rounds=1, here=True),
     "lab_from_copy": Measurement(ours=reported.lab_from_copy, before=reported.save_lab, here=True),
     "reported": Measurement(ours=reported.cases_handled, reference=reported.cases, rounds=1, here=True),
     "missing_parts": Measurement(ours=reported.cells_right, reference=reported.cells, rounds=1, here=True),

@@ -37,15 +37,17 @@ def test_patronis_leader_is_the_primary(lab: Lab) -> None:
     assert [name for name in members if lab.value(name, "SELECT pg_is_in_recovery()") == "f"] == [leader]
 
 
-def test_only_members_with_a_certificate_change_patronis_configuration(lab: Lab) -> None:
+def test_only_members_with_a_certificate_and_the_password_change_patronis_configuration(lab: Lab) -> None:
     # Patroni refuses an empty change. This one removes a setting that does not exist.
     change = "--request PATCH --header 'Content-Type: application/json' --data '{\"of_nobody\": null}'"
     members = lab.group("members")
+    login = f"--header 'Authorization: {lab.said(members[0], 'cat /etc/fraiseql-resilience/patroni.authorization')}'"
     for member in members:
         place = f"https://{member}:8009/config"
-        assert asked(lab, f"{change} {OWN}", place)[1] == "403"
-        assert lab.said(members[0], f"{ASK} {change} %s", place).endswith("\n403")
-        assert lab.said(members[0], f"{ASK} {change} {OWN} %s", place).endswith("\n200")
+        assert asked(lab, f"{change} {OWN} {login}", place)[1] == "403"
+        assert lab.said(members[0], f"{ASK} {change} {login} %s", place).endswith("\n403")
+        assert lab.said(members[0], f"{ASK} {change} {OWN} %s", place).endswith("\n401")
+        assert lab.said(members[0], f"{ASK} {change} {OWN} {login} %s", place).endswith("\n200")
 
 
 def test_etcd_requires_a_certificate_and_a_login(lab: Lab) -> None:

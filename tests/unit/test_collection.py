@@ -437,7 +437,7 @@ def test_destructive_playbooks_first_check_confirmation_and_approvals(name: str)
     acts = (item for item in opened(TOP / "playbooks" / f"{name}.yml") if not around & set(item))
     assert f"{COLLECTION}.confirmation" in next(acts)
     # The observer checks an approval, so it is chosen first.
-    reading = {f"{COLLECTION}.shell_info", f"{COLLECTION}.confirmation"}
+    reading = {f"{COLLECTION}.shell_info", f"{COLLECTION}.confirmation", "ansible.builtin.debug"}
     assert f"{COLLECTION}.approval" in next(item for item in acts if reading.isdisjoint(item))
 
 

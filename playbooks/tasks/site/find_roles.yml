@@ -11,8 +11,8 @@
         stanza: "{{ resilience_layout.stanza }}"
         repos: "{{ resilience_layout.repos if inventory_hostname in resilience_layout.backup_hosts else [] }}"
         renewal: >-
-          {{ {'certificate': resilience_host.tls.cert, 'seconds': __resilience_renewal_seconds}
-             if __resilience_issues and 'tls' in __resilience_parts else none }}
+          {{ {'certificates': [resilience_host.tls.cert, resilience_host.monitoring_tls.cert], 'seconds': __resilience_renewal_seconds}
+             if resilience_host.issued and 'tls' in __resilience_parts else none }}
       compared: "{{ resilience_host.roles if quick else [] }}"
   vars:
     # A host that --limit leaves out may have changed, and roles of the other hosts would have to follow.

@@ -106,9 +106,9 @@ def etcd_problems(facts: t.Mapping[str, t.Any], *, timeout: float) -> dict[str, 
 
 
 class Api:
-    """The REST API of this host's Patroni. Changes need a client certificate of the cluster's authority.
+    """The REST API of this host's Patroni. Changes need a password, and a certificate of the cluster's authority.
 
-    An adopted Patroni keeps its API, which may have no TLS (``plain``), and may need a password.
+    An adopted Patroni keeps its API, which may have no TLS (``plain``) and no password.
     """
 
     def __init__(self, member: t.Mapping[str, t.Any], ask: Ask = ask) -> None:

@@ -140,6 +140,7 @@ def places(
         found += [Place(f"{UNITS}/{member['server_unit']}.d/resilience.conf", (READ_UNITS,)), *OF_PGBACKREST]
         if member.get("patroni"):
             found.append(Place(member["patroni"].get("config", PATRONI), (server,)))
+            found.append(Place(f"{OWN}/patroni.authorization"))
             found.append(Place(f"{UNITS}/{member['unit']}.d/resilience.conf", (READ_UNITS,)))
     if repository:
         found += [*OF_PGBACKREST, *OF_RECEIVER]

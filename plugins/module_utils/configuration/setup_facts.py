@@ -80,7 +80,7 @@ def read(roles: Mapping[str, Footprint], cluster: Mapping[str, t.Any], run: Runn
     """The state of each role.
 
     :param cluster: ``addresses`` of all hosts, ``probe_database``, and where backups are taken ``stanza`` and
-        ``repos``. ``renewal`` has a ``certificate`` that is due if it ends within ``seconds``.
+        ``repos``. ``renewal`` has ``certificates`` that are due if they end within ``seconds``.
     """
     paths = {role: _matching(one["paths"]) for role, one in roles.items()}
     units = {
@@ -90,8 +90,9 @@ def read(roles: Mapping[str, Footprint], cluster: Mapping[str, t.Any], run: Runn
     unclaimed = sorted({*_matching(SHARED), *written_files.read()}.difference(UNWATCHED, *paths.values()))
     shared = {**_files(unclaimed), "addresses": _resolved(cluster["addresses"])}
     if renewal := cluster.get("renewal"):
-        lasts = ["openssl", "x509", "-in", renewal["certificate"], "-noout", "-checkend", str(renewal["seconds"])]
-        shared["certificate"] = _answer(lambda: run(lasts, timeout=SECONDS).stdout)
+        lasts = ["openssl", "x509", "-noout", "-checkend", str(renewal["seconds"]), "-in"]
+        there = _matching(renewal["certificates"])
+        shared["certificates"] = _answer(lambda: "".join(run([*lasts, one], timeout=SECONDS).stdout for one in there))
     installed, shown = _packages(run), _units({unit for those in units.values() for unit in those}, run)
     return {
         role: {

@@ -25,7 +25,7 @@ READERS = "postgres"
 #: Programs change the files in this directory.
 CHANGING = "/var/"
 #: A site may renew its certificates with a program of its own.
-RENEWED = ("/ca.crt", "/host.crt", "/host.key")
+RENEWED = ("/ca.crt", "/host.crt", "/host.key", "/monitoring.crt")
 #: Owner, group, permissions and SHA-256 of a file.
 Entry = list[str]
 

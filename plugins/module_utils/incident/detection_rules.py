@@ -221,6 +221,9 @@ def _hazard(sign: Sign, seen: Observation) -> Compared:
 def _component(sign: Sign, seen: Observation) -> Compared:
     told = {fact.host: fact for fact in seen.facts if fact.source == "component" and fact.name == sign.component}
     hosts = seen.at(sign.at)
+    if sign.component == HOST and sign.at in (GATEWAY, OBSERVER):
+        # A lost member is a sign for the runbooks of members, whatever else its host runs.
+        hosts = [host for host in hosts if MEMBER not in seen.kinds[host]]
     shown = [host for host in hosts if host in told and told[host].status in sign.states and _by(sign, told[host])]
     untold = [host for host in hosts if host not in told and _may_have(sign.component, host, seen)]
     asked = [host for host in hosts if host in told or host in untold]

@@ -15,6 +15,7 @@ from collections.abc import Collection, Mapping, Sequence
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory import (
     functions_rules,
+    identity_rules,
     platform_rules,
     store_rules,
 )
@@ -26,7 +27,8 @@ SETTINGS: t.Final = (
     "gateway_haproxy_address", "gateway_metrics_port", "gateway_pool_size", "gateway_port", "gateway_primary_port",
     "gateway_query_wait_seconds", "gateway_readonly_databases", "gateway_readonly_port", "health_port", "health_user",
     "monitoring_alertmanager_port", "monitoring_gossip_port", "monitoring_node_port", "monitoring_postgres_port",
-    "monitoring_prometheus_port", "monitoring_runbooks", "patroni_rest_port", "patroni_ttl_seconds",
+    "monitoring_prometheus_port", "monitoring_runbooks", "monitoring_test_messages", "patroni_rest_port",
+    "patroni_ttl_seconds",
     "pgbackrest_backup_timeout", "pgbackrest_log_path", "pgbackrest_port", "pgbackrest_repo1_encrypted",
     "pgbackrest_repo1_path", "pgbackrest_spool_path", "pgbackrest_user", "postgresql_bootstrap_member",
     "postgresql_listen_addresses", "postgresql_max_connections", "postgresql_max_wal_senders",
@@ -126,8 +128,11 @@ class Host(t.TypedDict):
     roles: list[str]
     #: Names of the secrets that the host gets.
     secrets: list[str]
-    #: directory, group, and the paths of ca, cert and key.
-    tls: dict[str, str]
+    #: Whether the host makes its own keys, and the control node signs their certificates.
+    issued: bool
+    tls: identity_rules.Identity
+    #: The same as tls, unless the certificates are issued.
+    monitoring_tls: identity_rules.Identity
     #: URL of the health agent.
     agent: str
     #: The health endpoints that the application on this host has.
@@ -162,6 +167,8 @@ class Layout(t.TypedDict):
     backup_hosts: list[str]
     #: The gateways, or else the members.
     entrances: list[Entrance]
+    #: The IP address that keepalived gives to one of the gateways; or empty.
+    virtual_address: str
     #: The observer that runs operations, the first gateway, and the repository host; or empty.
     observer: str
     gateway: str
@@ -220,6 +227,7 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         "repository_hosts": having["repositories"],
         "backup_hosts": backup_hosts,
         "entrances": [],
+        "virtual_address": shared("gateways", "gateway_virtual_address") if having["gateways"] else "",
         "observer": next(iter([*chosen, *having["observers"]]), ""),
         "gateway": min(having["gateways"], default=""),
         "repository_host": next(iter(having["repositories"]), ""),
@@ -314,7 +322,10 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
         return bool(region) and variables.of_host(host, "resilience_region") == region
 
     settings = {variable: own(variable) for variable in SETTINGS}
-    address, region, tls = own("resilience_address"), own("resilience_region"), own("tls_directory")
+    address, region = own("resilience_address"), own("resilience_region")
+    virtual = [layout["virtual_address"]] if layout["virtual_address"] and "gateways" in functions else []
+    tls = identity_rules.of_host(layout["name"], [address, *virtual], own("tls_directory"), own("tls_group"))
+    issued = variables.is_set(name, "resilience_tls_ca_key") and not own("resilience_tls_cert")
     turn = login_role("", settings["resilience_password_generation"])
     users = {use: settings[f"resilience_{use}_user"] for use in ("replication", "monitor", "probe")}
     version = own("resilience_postgresql_version")
@@ -330,8 +341,9 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
         "functions": functions,
         "roles": _roles(work, layout, settings),
         "secrets": _secrets(functions, layout, settings),
-        "tls": {"directory": tls, "group": own("tls_group")}
-        | {"ca": f"{tls}/ca.crt", "cert": f"{tls}/host.crt", "key": f"{tls}/host.key"},
+        "issued": issued,
+        "tls": tls,
+        "monitoring_tls": identity_rules.of_monitoring(tls, observes="observers" in functions) if issued else tls,
         "agent": f"http://{place(address)}:{settings['health_port']}",
         "endpoints": [one for one in ENDPOINTS if "applications" in functions and own(f"application_{one}_url")],
         "turn": turn,

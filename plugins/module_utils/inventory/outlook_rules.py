@@ -37,6 +37,8 @@ def lines(layout: Layout) -> list[str]:
 
 def connection(layout: Layout) -> str:
     """libpq's words for a client."""
+    if layout["virtual_address"]:
+        return f"host={layout['virtual_address']} port={layout['entrances'][0]['port']}"
     hosts, ports = (",".join(str(one[key]) for one in layout["entrances"]) for key in ("address", "port"))
     finds_primary = not layout["gateways"] and len(layout["members"]) > 1
     return f"host={hosts} port={ports}{' target_session_attrs=primary' * finds_primary}"

@@ -155,6 +155,12 @@ def _patroni(layout: Layout, host: Host) -> Iterator[str]:
         yield f"Patroni promotes only members in patroni_region, but the region {home} has fewer than two members"
 
 
+def _gateway(layout: Layout, host: Host) -> Iterator[str]:
+    yield from _members(layout, host)
+    if (address := layout["virtual_address"]) and not re.fullmatch(r"(\d{1,3}\.){3}\d{1,3}", address):
+        yield f"gateway_virtual_address is {address}. Possible: an IPv4 address, without the length of its prefix"
+
+
 def _monitoring(layout: Layout, host: Host) -> Iterator[str]:
     yield from _members(layout, host)
     # The exporter that tests transactions connects to one address.
@@ -169,5 +175,5 @@ def _listed(layout: Layout, function: str) -> str:
 
 _RULES: t.Final[dict[str, t.Callable[[Layout, Host], Iterator[str]]]] = {
     "cluster": _cluster, "postgresql": _postgresql, "pgbackrest": _pgbackrest, "etcd": _etcd, "patroni": _patroni,
-    "gateway": _members, "observer": _members, "monitoring": _monitoring,
+    "gateway": _gateway, "observer": _members, "monitoring": _monitoring,
 }  # fmt: skip

@@ -255,6 +255,14 @@ def failover(
             given=_standings(members),
             next_playbook="runbooks.split_brain.respond",
         )
+    if primaries and any(one["code"] == "no_synchronous_standby" for one in cluster.get("hazards", ())):
+        raise RefusedError(
+            f"{primaries[0]} is primary, and its commits wait for a synchronous standby: a failover would not help",
+            given=_standings(members),
+            next_step="bring a standby back. If its host is lost for good, remove it from the inventory, and run the"
+            " playbook site",
+            next_playbook="detect",
+        )
     if primaries:
         raise RefusedError(
             f"{primaries[0]} is primary and accepts writes: a failover is not needed",

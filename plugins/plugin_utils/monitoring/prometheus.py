@@ -50,7 +50,8 @@ def configuration(layout: Layout, observer: Host, blackbox_port: int) -> Config:
 
 
 def client(host: Host) -> Config:
-    return {"ca_file": host["tls"]["ca"], "cert_file": host["tls"]["cert"], "key_file": host["tls"]["key"]}
+    own = host["monitoring_tls"]
+    return {"ca_file": own["ca"], "cert_file": own["cert"], "key_file": own["key"]}
 
 
 def objectives(layout: Layout, ages: Ages) -> list[Config]:

@@ -49,6 +49,9 @@ resilience_severities: {}
 resilience_secure_logging: true
 # Major version of PostgreSQL. The default is the version in the host's system, or 0 if that is unknown.
 resilience_postgresql_version: "{{ {'12': 15, '13': 17, '24': 16}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
+# Whether missing packages come from postgresql.org, which has every major version. Not yet tested.
+resilience_postgresql_org_packages: false
+
 # Name of the Debian cluster, as in pg_lsclusters.
 resilience_postgresql_cluster_name: main
 # Data directory of PostgreSQL.

@@ -190,6 +190,10 @@ argument_specs:
         description: Major version of PostgreSQL. The default is the version in the host's system, or 0 if that is unknown.
         type: int
         default: "{{ {'12': 15, '13': 17, '24': 16}.get(ansible_facts['distribution_major_version'] | default(''), 0) }}"
+      resilience_postgresql_org_packages:
+        description: Whether missing packages come from postgresql.org, which has every major version. Not yet tested.
+        type: bool
+        default: false
       resilience_postgresql_cluster_name:
         description: Name of the Debian cluster, as in C(pg_lsclusters).
         type: str

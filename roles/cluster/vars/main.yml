@@ -1,10 +1,6 @@
 ---
-# Whether the host makes its own key, and the control node signs its certificate.
-__resilience_issues: "{{ resilience_tls_ca_key is defined and not resilience_tls_cert | default('', true) }}"
-# Such a certificate is renewed once it has less than a year left. It is valid for more than two years.
+# A certificate that the role tls issues is renewed once it has less than a year left. It is valid for more than two years.
 __resilience_renewal_seconds: "{{ 365 * 86400 }}"
-# All these certificates also have this name, so that one setting can verify any host of the cluster.
-__resilience_shared_name: "{{ resilience_cluster | string | hash('sha256') | regex_search('^.{16}') }}.resilience.internal"
 # Where this host connects as a client. Its own gateway comes first, because that one cannot be lost without it.
 __resilience_entrances: >-
   {{ (resilience_layout.entrances | selectattr('name', '==', inventory_hostname) + resilience_layout.entrances) | unique }}
@@ -63,6 +59,7 @@ __resilience_places:
     - "{{ resilience_host.tls.ca }}"
     - "{{ resilience_host.tls.cert }}"
     - "{{ resilience_host.tls.key }}"
+    - "{{ [resilience_host.monitoring_tls.cert, resilience_host.monitoring_tls.key] if resilience_host.issued else [] }}"
   postgresql:
     - /etc/patroni
     - /etc/systemd/system/patroni.service
@@ -77,6 +74,7 @@ __resilience_places:
     - /etc/pgbouncer/listen.ini
     - /etc/pgbouncer/pgbouncer.ini
     - /etc/pgbouncer/userlist.txt
+    - "{{ ['/etc/keepalived/keepalived.conf'] if resilience_layout.virtual_address else [] }}"
   application: >-
     {%- set found = [] -%}
     {%- if application_command | default('') -%}
@@ -137,7 +135,8 @@ __resilience_monitoring_ports:
 # A change of these values needs more than new files, such as packages or PostgreSQL roles. So a host cannot undo it.
 __resilience_shape:
   hosts: "{{ resilience_layout.hosts | difference(resilience_layout.members) | sort }}"
-  gateways: "{{ resilience_layout.gateways }}"
+  gateways: "{{ resilience_layout.gateways + [resilience_layout.virtual_address] | select | list }}"
+  hosts with issued certificates: "{{ resilience_layout.hosts.values() | selectattr('issued') | map(attribute='name') | sort }}"
   repository 2: "{{ 2 in resilience_layout.repos }}"
   pgbackrest_receiver_enabled: "{{ resilience_layout.receivers | length > 0 }}"
   postgresql_application_roles: "{{ hostvars[resilience_layout.members | min].postgresql_application_roles | default([]) | map(attribute='name') | sort }}"

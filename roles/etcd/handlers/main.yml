@@ -5,4 +5,4 @@
     name: etcd.service
     state: restarted
   throttle: 1
-  when: __etcd_there.stdout == 'active' and not ansible_check_mode
+  when: "'active' in __etcd_there.stdout_lines and not ansible_check_mode"

@@ -10,6 +10,12 @@ gateway_client_tls: require
 gateway_users: []
 # Databases that clients can also read from a standby, with the name <database>_readonly.
 gateway_readonly_databases: []
+
+# Databases whose clients keep one server connection for their whole session, as LISTEN, SET and temporary tables need.
+gateway_session_databases: []
+
+# IPv4 address that keepalived gives to one working gateway. All gateways must be in its network. Empty for none.
+gateway_virtual_address: ""
 # Maximum number of client connections of PgBouncer.
 gateway_max_client_connections: 1000
 # Server connections for each database and role.

@@ -22,6 +22,7 @@ import json
 import os
 import socket
 import sys
+import threading
 import time
 import typing as t
 from contextlib import contextmanager, suppress
@@ -54,6 +55,8 @@ RELEASE_SECONDS = 60.0
 SLOWER_TIMES = 5
 #: Seconds that a gateway waits until all gateways are ready. No client is held meanwhile.
 GATHER_SECONDS = 45.0
+#: Seconds from PAUSE to the end of sessions with session pooling.
+SESSIONS_END_AFTER = 0.1
 READY, PAUSED, GONE = "ready", "paused", "gone"
 
 
@@ -121,11 +124,24 @@ class Pooler:
 
     def pause(self, timeout: float) -> bool:
         """Run PAUSE. Returns whether every transaction ended within ``timeout`` seconds."""
+        pooled = [str(one["name"]) for one in self._say("SHOW DATABASES") if one["pool_mode"] == "session"]
+        # After PAUSE has begun, so that a client which connects again waits.
+        ending = threading.Timer(SESSIONS_END_AFTER, self._end_sessions, [pooled])
+        ending.start()
         try:
             self._say("PAUSE", timeout)
         except LineTimedOut:
             return False
+        finally:
+            ending.cancel()
+            ending.join()
         return True
+
+    def _end_sessions(self, databases: t.Sequence[str]) -> None:
+        """End pooled sessions between two transactions. If that fails, PAUSE times out, and they are its blockers."""
+        with suppress(LineFailed):
+            for name in databases:
+                self._say(f'RECONNECT "{name}"')
 
     def resume(self) -> None:
         """Run RESUME. It is no error if nothing was paused."""

@@ -34,3 +34,9 @@
     argv: [/usr/local/lib/fraiseql-resilience/hold_clients.py, --reconnect]
   changed_when: true
   when: not ansible_check_mode
+
+- name: Reload keepalived
+  fraiseql.resilience.units:
+    names: [keepalived.service]
+    state: reloaded
+  when: not ansible_check_mode

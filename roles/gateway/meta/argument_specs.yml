@@ -59,6 +59,17 @@ argument_specs:
         type: list
         elements: str
         default: []
+      gateway_session_databases:
+        description:
+          - Databases whose clients keep one server connection for their whole session, as LISTEN, SET and temporary tables need.
+          - Each session counts against O(gateway_pool_size). A switchover, and a reload of HAProxy, end it between two transactions.
+        type: list
+        elements: str
+        default: []
+      gateway_virtual_address:
+        description: IPv4 address that keepalived gives to one working gateway. All gateways must be in its network. Empty for none.
+        type: str
+        default: ""
       gateway_max_client_connections:
         description: Maximum number of client connections of PgBouncer.
         type: int

@@ -11,6 +11,15 @@
 - name: Start HAProxy and PgBouncer
   ansible.builtin.import_tasks: run.yml
   tags: [gateway_run]
+# The playbook configure could not undo this.
+- name: Share an address between the gateways, or stop sharing it
+  ansible.builtin.include_tasks:
+    file: virtual_address.yml
+    apply:
+      tags: [gateway_run]
+  when: __resilience_restarts_here | default(true)
+  tags: [gateway_run]
+
 - name: Wait until the gateway reaches the primary
   ansible.builtin.import_tasks: check.yml
   tags: [gateway_run]

@@ -24,11 +24,13 @@
 
 - name: preflight | Check that PgBouncer accepts the database names
   fraiseql.resilience.require:
-    that: gateway_readonly_databases | reject('match', '[A-Za-z0-9_.-]+$') | length == 0
+    that: __gateway_odd | length == 0
     message: >-
-      gateway_readonly_databases has names that PgBouncer does not accept in its configuration:
-      {{ gateway_readonly_databases | reject('match', '[A-Za-z0-9_.-]+$') | join(', ') }}. Possible: letters, digits, and the characters _.-
+      gateway_readonly_databases or gateway_session_databases has names that PgBouncer does not accept in its configuration:
+      {{ __gateway_odd | join(', ') }}. Possible: letters, digits, and the characters _.-
     kind: input
+  vars:
+    __gateway_odd: "{{ (gateway_readonly_databases + gateway_session_databases) | reject('match', '[A-Za-z0-9_.-]+$') }}"
 
 - name: preflight | Check that gateway_users names no PostgreSQL role twice
   fraiseql.resilience.require:

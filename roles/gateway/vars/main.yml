@@ -2,6 +2,8 @@
 # The cluster's members with address and port, in a fixed order.
 __gateway_members: >-
   {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members | sort, name='name', address='address', port='resilience_postgresql_port') }}
+__gateway_others: "{{ resilience_layout.gateways | reject('==', inventory_hostname) }}"
+
 # The hosts of the application that HAProxy routes to, with their readiness address.
 __gateway_applications: >-
   {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.applications | sort if gateway_application_port | int > 0 else [],
@@ -44,6 +46,8 @@ __gateway_limits:
     otherwise: gateway_application_port is {{ gateway_application_port }}, but the gateway already uses this port
   - holds: "{{ gateway_application_port | int == 0 or __gateway_urls | map(attribute='scheme') | unique == ['http'] and __gateway_paths | length == 1 }}"
     otherwise: gateway_application_port needs hosts of the application whose application_readiness_url has http:// and the same path
+  - holds: "{{ resilience_probe_database not in gateway_session_databases }}"
+    otherwise: gateway_session_databases has the probe's database, so each switchover would disconnect the probe
   - holds: "{{ gateway_check_timeout_ms | int >= 50 }}"
     otherwise: "gateway_check_timeout_ms is {{ gateway_check_timeout_ms }}, so a busy primary would count as lost. Possible: 50 or more"
   - holds: "{{ gateway_query_wait_seconds | int >= 5 }}"

@@ -34,12 +34,12 @@ run() {
   done
   # A hardened host runs no program from /tmp.
   [ "$LAB_LOGIN" = root ] || options+=(--tmpfs "/tmp:noexec,mode=1777")
-  # NET_ADMIN lets root close connections of other processes, like on a real host. The network belongs to this container alone. If the
-  # container does not start, it is removed, so that the next run creates it again.
+  # NET_ADMIN lets root close connections of other processes, like on a real host, and keepalived needs NET_RAW. The network belongs to
+  # this container alone. If the container does not start, it is removed, so that the next run creates it again.
   # In Podman's default cgroup, all hosts together get only the CPU time of one worker of Ansible. Commits then wait for seconds.
   podman run --detach --quiet --name "$container" --hostname "$host" --label "$label=$LAB" --systemd=always --cgroup-parent / \
     --network "$LAB:$addresses,mac=$mac" "${options[@]}" --shm-size 256m --security-opt label=disable \
-    --cap-add "NET_ADMIN${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "${image:-$LAB_IMAGE}" >/dev/null 8>&- || {
+    --cap-add "NET_ADMIN,NET_RAW${LAB_SANDBOX:+,SYS_ADMIN}" --volume "$LAB_DIRECTORY/hosts/$host:/etc/lab-host:ro" "${image:-$LAB_IMAGE}" >/dev/null 8>&- || {
     podman rm --force --volumes --ignore "$container" >/dev/null
     fail "podman could not run it"
   }

@@ -21,7 +21,7 @@ apt-get clean
 rm /usr/sbin/policy-rc.d
 
 # The roles start the services. Timers that a lab does not need would disturb measurements.
-for unit in etcd haproxy patroni pgbouncer postgresql nftables; do
+for unit in etcd haproxy keepalived patroni pgbouncer postgresql nftables; do
   systemctl disable "$unit.service"
 done
 for unit in /usr/lib/systemd/system/prometheus*.service; do

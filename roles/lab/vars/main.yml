@@ -88,6 +88,7 @@ lab_packages_always:
   - iproute2
   - iputils-ping
   - jq
+  - keepalived
   - nftables
   - openssh-server
   - openssl

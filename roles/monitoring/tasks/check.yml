@@ -3,8 +3,8 @@
   ansible.builtin.uri:
     url: "https://{{ resilience_host.place }}:{{ monitoring_prometheus_port }}/api/v1/targets?state=active"
     ca_path: "{{ resilience_host.tls.ca }}"
-    client_cert: "{{ resilience_host.tls.cert }}"
-    client_key: "{{ resilience_host.tls.key }}"
+    client_cert: "{{ resilience_host.monitoring_tls.cert }}"
+    client_key: "{{ resilience_host.monitoring_tls.key }}"
     timeout: 5
   register: __monitoring_silent
   # Until Prometheus has scraped a target, its health is unknown.

@@ -25,8 +25,8 @@
     seconds: "{{ resilience_exercise_seconds | default(omit) }}"
     url: "https://{{ resilience_host.place }}:{{ monitoring_alertmanager_port }}"
     ca: "{{ resilience_host.tls.ca }}"
-    cert: "{{ resilience_host.tls.cert }}"
-    key: "{{ resilience_host.tls.key }}"
+    cert: "{{ resilience_host.monitoring_tls.cert }}"
+    key: "{{ resilience_host.monitoring_tls.key }}"
   register: resilience_contacted # noqa: var-naming[no-role-prefix]
   vars:
     # As in receivers.yml.

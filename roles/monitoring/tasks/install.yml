@@ -10,6 +10,7 @@
   ansible.builtin.include_role:
     name: fraiseql.resilience.tls
   vars:
+    __tls_identity: monitoring_tls
     tls_readers: [prometheus]
   # In check mode, the user may not exist yet, because a package creates it.
   when: not (ansible_check_mode and __resilience_apt | default({}) is changed)

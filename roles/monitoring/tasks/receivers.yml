@@ -21,8 +21,8 @@
     again: "{{ __monitoring_again }}"
     address: "{{ resilience_address }}"
     ca: "{{ resilience_host.tls.ca }}"
-    cert: "{{ resilience_host.tls.cert }}"
-    key: "{{ resilience_host.tls.key }}"
+    cert: "{{ resilience_host.monitoring_tls.cert }}"
+    key: "{{ resilience_host.monitoring_tls.key }}"
     record: "{{ __monitoring_record }}"
   when: __monitoring_is_observer | bool and (monitoring_test_messages | bool or __monitoring_again | bool)
   vars:

@@ -158,8 +158,8 @@ __monitoring_alerts: >-
 # Clients need a certificate of the hosts' authority.
 __monitoring_web:
   tls_server_config:
-    cert_file: "{{ resilience_host.tls.cert }}"
-    key_file: "{{ resilience_host.tls.key }}"
+    cert_file: "{{ resilience_host.monitoring_tls.cert }}"
+    key_file: "{{ resilience_host.monitoring_tls.key }}"
     client_auth_type: RequireAndVerifyClientCert
     client_ca_file: "{{ resilience_host.tls.ca }}"
     min_version: TLS12
@@ -169,8 +169,8 @@ __monitoring_web_people: >-
 __monitoring_people_ca: "{{ lookup('ansible.builtin.file', monitoring_people_ca) ~ '\n' if monitoring_people_ca else '' }}"
 __monitoring_client:
   ca_file: "{{ resilience_host.tls.ca }}"
-  cert_file: "{{ resilience_host.tls.cert }}"
-  key_file: "{{ resilience_host.tls.key }}"
+  cert_file: "{{ resilience_host.monitoring_tls.cert }}"
+  key_file: "{{ resilience_host.monitoring_tls.key }}"
 __monitoring_probes:
   agent: {prober: http, timeout: 2s, http: {valid_status_codes: [200], preferred_ip_protocol: ip4}}
   port: {prober: tcp, timeout: 2s, tcp: {preferred_ip_protocol: ip4}}
@@ -211,9 +211,10 @@ __monitoring_args_alertmanager:
 # certificates of all partners. So more than two observers need the certificates that the role tls issues.
 __monitoring_partners: >-
   {{ resilience_layout.observers | reject('==', inventory_hostname)
-     if (resilience_layout.observers | length == 2 or __resilience_issues) and __monitoring_own.stdout | default('')
+     if (resilience_layout.observers | length == 2 or resilience_host.issued) and __monitoring_own.stdout | default('')
      and monitoring_gossip_port | int > 0 else [] }}
-__monitoring_partner_address: "{{ __resilience_shared_name if __resilience_issues else resilience_layout.hosts[__monitoring_partners[0]].address }}"
+__monitoring_partner_address: >-
+  {{ resilience_host.monitoring_tls.shared_name if resilience_host.issued else resilience_layout.hosts[__monitoring_partners[0]].address }}
 __monitoring_gossip: >-
   {{ __monitoring_own.stdout | regex_replace('^(.*:.*)$', '[\1]') }}:{{ monitoring_gossip_port }}
   {{ resilience_layout | fraiseql.resilience.of_hosts(__monitoring_partners, '--cluster.peer={place}:{monitoring_gossip_port}') | join(' ') }}

@@ -52,7 +52,7 @@ class Switch:
 def ask(member: dict[str, t.Any], request: dict[str, str]) -> tuple[int, str]:
     """Request a switchover. Returns the status and the text of Patroni's answer."""
     patroni = member["patroni"]
-    # An adopted Patroni keeps its API, which may have no TLS, and may need a password.
+    # An adopted Patroni keeps its API, which may have no TLS and no password.
     login = Path(patroni["authorization"]).read_text(encoding="utf-8") if "authorization" in patroni else ""
     if patroni.get("plain"):
         connection = http.client.HTTPConnection(member["address"], patroni["port"], timeout=ANSWER_SECONDS)

@@ -35,6 +35,10 @@
         content: "{{ __patroni_own | to_json | from_json | to_nice_yaml(indent=2, sort_keys=false) }}"
         group: postgres
         mode: "0640"
+      - dest: /etc/fraiseql-resilience/patroni.authorization
+        content: "Basic {{ ('%(username)s:%(password)s' % __patroni_own.restapi.authentication) | b64encode }}"
+        group: postgres
+        mode: "0640"
   notify: Reload Patroni
   no_log: "{{ resilience_secure_logging | bool }}"
   when: not resilience_patroni_config

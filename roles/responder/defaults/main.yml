@@ -8,6 +8,6 @@ responder_phone_url: ""
 # TCP port of observers for phones and browsers. It serves only the documentation and the button that acknowledges an alert. 0 closes it.
 responder_phone_port: 8011
 # Certificate of responder_phone_port, a file on the observer. Phones and browsers must trust it.
-responder_phone_cert: "{{ resilience_host.tls.cert }}"
+responder_phone_cert: "{{ resilience_host.monitoring_tls.cert }}"
 # Key of this certificate. The user resilience-responder must be able to read it.
-responder_phone_key: "{{ resilience_host.tls.key }}"
+responder_phone_key: "{{ resilience_host.monitoring_tls.key }}"

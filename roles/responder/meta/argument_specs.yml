@@ -35,8 +35,8 @@ argument_specs:
           Certificate of O(responder_phone_port), a PEM file on the observer. Phones and browsers must trust it. They trust the default,
           the host's own certificate, only if you install its authority on them.
         type: path
-        default: "{{ resilience_host.tls.cert }}"
+        default: "{{ resilience_host.monitoring_tls.cert }}"
       responder_phone_key:
         description: Key of O(responder_phone_cert). The user C(resilience-responder) must be able to read it.
         type: path
-        default: "{{ resilience_host.tls.key }}"
+        default: "{{ resilience_host.monitoring_tls.key }}"

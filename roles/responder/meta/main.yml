@@ -10,4 +10,3 @@ galaxy_info:
       versions: [bookworm, trixie]
 dependencies:
   - role: fraiseql.resilience.cluster
-  - role: fraiseql.resilience.tls

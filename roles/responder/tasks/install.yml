@@ -6,6 +6,12 @@
   vars:
     resilience_packages: "{{ resilience_host.packages.responder }}"
 
+- name: install | Install the certificate of monitoring
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.tls
+  vars:
+    __tls_identity: monitoring_tls
+
 - name: install | Create the Linux user of the responder
   ansible.builtin.user:
     name: "{{ __responder_user }}"

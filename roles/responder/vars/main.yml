@@ -18,7 +18,10 @@ __responder_configuration:
   listen: "{{ resilience_address }}"
   port: "{{ responder_port | int }}"
   directory: /var/lib/fraiseql-resilience-incidents
-  tls: {ca: "{{ resilience_host.tls.ca }}", cert: "{{ resilience_host.tls.cert }}", key: "{{ resilience_host.tls.key }}"}
+  tls:
+    ca: "{{ resilience_host.tls.ca }}"
+    cert: "{{ resilience_host.monitoring_tls.cert }}"
+    key: "{{ resilience_host.monitoring_tls.key }}"
   observers: "{{ resilience_layout | fraiseql.resilience.of_hosts(__responder_observers, '{address}') }}"
   signers: /etc/fraiseql-resilience/incident_signers
   turn: "{{ __responder_observers.index(inventory_hostname) if __responder_is_observer else 0 }}"

@@ -3,13 +3,16 @@
 - name: issue | Check whether the host's certificate is good for another year
   fraiseql.resilience.shell_info:
     cmd: |
-      cd {{ tls_directory | quote }} 2>/dev/null && test -e host.crt || exit 0
+      cert={{ __tls.cert | quote }}
+      test -e "$cert" || exit 0
       echo exists
-      test ! -e /etc/fraiseql-resilience/certificate-unloaded || exit 0
-      [ "$(openssl x509 -in host.crt -noout -pubkey)" = "$(openssl pkey -in host.key -pubout)" ] &&
-        openssl x509 -in host.crt -noout -checkend {{ __resilience_renewal_seconds }} &&
-        openssl verify -CAfile ca.crt -verify_hostname {{ __resilience_shared_name }} host.crt &&
-        openssl x509 -in host.crt -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | grep -qxF {{ ('DNS:' ~ resilience_address) | quote }} &&
+      test ! -e {{ __tls_unloaded }} || exit 0
+      names=$(openssl x509 -in "$cert" -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | grep ^DNS: | LC_ALL=C sort | xargs)
+      [ "$names" = {{ __tls.alternative_names | select('match', 'DNS:') | sort(case_sensitive=true) | join(' ') | quote }} ] &&
+        [ "$(openssl x509 -in "$cert" -noout -pubkey)" = "$(openssl pkey -in {{ __tls.key | quote }} -pubout)" ] &&
+        openssl x509 -in "$cert" -noout -checkend {{ __resilience_renewal_seconds }} &&
+        openssl verify -CAfile {{ __tls.ca | quote }} "$cert" &&
+        openssl x509 -in "$cert" -noout -purpose | grep -qx 'SSL client : {{ __tls.is_client | ternary('Yes', 'No') }}' &&
         echo good
       true
   register: __tls_state
@@ -17,11 +20,6 @@
 
 - name: issue | Give the host a new certificate
   when: "'good' not in __tls_state.stdout_lines and not ansible_check_mode"
-  vars:
-    # pgBackRest looks for an IP address among the names, PostgreSQL among the addresses.
-    __tls_names: >-
-      {{ ['DNS:' ~ resilience_address, 'DNS:' ~ __resilience_shared_name]
-         + (['IP:' ~ resilience_address] if resilience_address is match('([0-9.]+|.*:.*)$') else []) }}
   block:
     - name: issue | Install the library that makes keys
       ansible.builtin.include_role:
@@ -32,22 +30,22 @@
 
     - name: issue | Make the host's private key
       community.crypto.openssl_privatekey:
-        path: "{{ tls_directory }}/host.key"
+        path: "{{ __tls.key }}"
         type: ECC
         curve: secp256r1
         regenerate: never
         owner: root
-        group: "{{ tls_group }}"
+        group: "{{ __tls.group }}"
         mode: "0640"
 
     - name: issue | Request a certificate for the host's address
       community.crypto.openssl_csr_pipe:
-        privatekey_path: "{{ tls_directory }}/host.key"
-        common_name: "{{ resilience_address }}"
-        subject_alt_name: "{{ __tls_names }}"
+        privatekey_path: "{{ __tls.key }}"
+        common_name: "{{ __tls.common_name }}"
+        subject_alt_name: "{{ __tls.alternative_names }}"
         key_usage: [digitalSignature]
         key_usage_critical: true
-        extended_key_usage: [serverAuth, clientAuth]
+        extended_key_usage: "{{ ['serverAuth'] + ['clientAuth'] * __tls.is_client }}"
       register: __tls_request
 
     - name: issue | Sign the request on the control node
@@ -64,13 +62,14 @@
         - name: issue | Check that the host requests only its own names
           fraiseql.resilience.require:
             that:
-              - __tls_asked.subject_ordered == [['commonName', resilience_address]]
-              - __tls_asked.subject_alt_name | sort == __tls_names | sort
+              - __tls_asked.subject_ordered == [['commonName', __tls.common_name]]
+              - __tls_asked.subject_alt_name | sort == __tls.alternative_names | sort
               - __tls_asked.extensions_by_oid | sort == ['2.5.29.15', '2.5.29.17', '2.5.29.37']
               - __tls_asked.key_usage == ['Digital Signature']
-              - __tls_asked.extended_key_usage | sort == ['TLS Web Client Authentication', 'TLS Web Server Authentication']
+              - __tls_asked.extended_key_usage | sort == ['TLS Web Client Authentication'] * __tls.is_client + ['TLS Web Server Authentication']
             message: >-
-              {{ inventory_hostname }} has requested another certificate than one for {{ __tls_names | join(', ') }}, so it gets none
+              {{ inventory_hostname }} has requested another certificate than one for {{ __tls.alternative_names | join(', ') }}, so it
+              gets none
             next_step: write an IPv6 address in its shortest form. If that is not the cause, find out who has changed the host
 
         - name: issue | Sign the host's certificate
@@ -89,14 +88,15 @@
       fraiseql.resilience.files:
         files:
           - {dest: /etc/fraiseql-resilience, directory: true, mode: "0755"}
-          - {dest: /etc/fraiseql-resilience/certificate-unloaded, content: ""}
-          - {dest: "{{ tls_directory }}/host.crt", content: "{{ __tls_signed.certificate }}", group: "{{ tls_group }}"}
+          - {dest: "{{ __tls_unloaded }}", content: ""}
+          - {dest: "{{ __tls.cert }}", content: "{{ __tls_signed.certificate }}", group: "{{ __tls.group }}"}
 
     - name: issue | Let running services load the renewed certificate
       ansible.builtin.include_tasks: reload.yml
-      when: "'exists' in __tls_state.stdout_lines"
+      # The programs of monitoring read their certificate at each connection.
+      when: "'exists' in __tls_state.stdout_lines and __tls == resilience_host.tls"
 
     - name: issue | Remove the mark that services have not loaded the certificate
       fraiseql.resilience.owned_files:
         files:
-          - {dest: /etc/fraiseql-resilience/certificate-unloaded, state: absent}
+          - {dest: "{{ __tls_unloaded }}", state: absent}

@@ -3,8 +3,8 @@
   fraiseql.resilience.require:
     that:
       - resilience_tls_ca | default('', true) is file
-      - __resilience_issues or resilience_tls_cert | default('', true) is file
-      - __resilience_issues or resilience_tls_key | default('', true) is file
+      - resilience_host.issued or resilience_tls_cert | default('', true) is file
+      - resilience_host.issued or resilience_tls_key | default('', true) is file
     message: >-
       resilience_tls_ca, resilience_tls_cert and resilience_tls_key must be files on the control node. Given:
       {{ resilience_tls_ca | default('nothing', true) }}, {{ resilience_tls_cert | default('nothing', true) }},
@@ -14,24 +14,24 @@
 
 - name: Read which Linux users may read the host's TLS key
   fraiseql.resilience.shell_info:
-    cmd: getent group {{ tls_group | quote }} || true
+    cmd: getent group {{ __tls.group | quote }} || true
   register: __tls_there
 
 - name: Create the Linux group that may read the host's TLS key
   ansible.builtin.group:
-    name: "{{ tls_group }}"
+    name: "{{ __tls.group }}"
     system: true
   when: __tls_there.stdout | length == 0
 
 - name: Install the CA certificate, and the host's certificate and key from the inventory
   fraiseql.resilience.files:
-    files: "{{ __tls_authority + ([] if __resilience_issues else __tls_given) }}"
+    files: "{{ __tls_authority + ([] if resilience_host.issued else __tls_given) }}"
   vars:
     __tls_authority:
       - {dest: "{{ tls_directory }}", directory: true, mode: "0755"}
       - dest: "{{ tls_directory }}/ca.crt"
         content: "{{ lookup('ansible.builtin.file', resilience_tls_ca, rstrip=false) }}"
-        group: "{{ tls_group }}"
+        group: "{{ 'root' if resilience_host.issued else tls_group }}"
     __tls_given:
       - dest: "{{ tls_directory }}/host.crt"
         content: "{{ lookup('ansible.builtin.file', resilience_tls_cert, rstrip=false) }}"
@@ -47,13 +47,21 @@
 
 - name: Issue or renew the host's certificate
   ansible.builtin.include_tasks: issue.yml
-  when: __resilience_issues and __resilience_restarts_here | default(true)
+  when: resilience_host.issued and __resilience_restarts_here | default(true)
 
 - name: Allow the services' users to read the host's TLS key
   ansible.builtin.user:
     name: "{{ item }}"
-    groups: "{{ tls_group }}"
+    groups: "{{ __tls.group }}"
     append: true
   loop: "{{ tls_readers | difference(__tls_there.stdout | split(':') | last | split(',')) }}"
   # In check mode, the group may not exist yet.
   when: __tls_there.stdout | length > 0 or not ansible_check_mode
+
+# They may have had it while the host had only one key.
+- name: Keep the users of monitoring from reading the host's TLS key
+  ansible.builtin.shell:
+    cmd: "! getent group {{ tls_group | quote }} | grep -qE '[:,]{{ item }}(,|$)' || gpasswd --delete {{ item }} {{ tls_group | quote }}"
+  loop: "{{ tls_readers if __tls != resilience_host.tls else [] }}"
+  register: __tls_taken
+  changed_when: __tls_taken.stdout | length > 0

@@ -27,6 +27,8 @@ DESTRUCTIVE = re.compile(
 #: By task: why it cannot affect files of the operator.
 ALLOWED = {
     "health/main.yml: Stop the health agent whose socket changes": "the collection's own unit",
+    "gateway/virtual_address.yml: virtual_address | Stop keepalived if the inventory has no virtual address any more":
+        "only if the role has written its configuration",
     "patroni/run.yml: run | Stop systemd from starting PostgreSQL": "the unit of the surveyed cluster",
     "patroni/run.yml: run | Remove replication settings that Patroni replaces": "a file of role replication",
     "tls/issue.yml: issue | Remove the mark that services have not loaded the certificate": "own file",
@@ -77,6 +79,9 @@ NAMED = {
     "{{ __postgresql_main_file }}": "in the surveyed cluster",
     "{{ resilience_patroni_config }}": "only in an adopted cluster; the adoption has saved it",
     "{{ tls_directory }}": "created if it is missing",
+    "{{ __tls_unloaded }}": "in the collection's directory",
+    "/etc/keepalived": "created if it is missing",
+    "/etc/keepalived/keepalived.conf": "surveyed if the cluster has a virtual address",
     "/etc/systemd/system/{{ item }}": "units named resilience-*",
     "{{ item }}": "directories that are created if they are missing",
     "/etc/pgbackrest.conf.next": "the next content of a surveyed file",
@@ -86,6 +91,7 @@ NAMED = {
 SAME = {
     "{{ tls_directory }}/ca.crt": "{{ resilience_host.tls.ca }}",
     "{{ tls_directory }}/host.crt": "{{ resilience_host.tls.cert }}",
+    "{{ __tls.cert }}": "{{ resilience_host.tls.cert }}",
     "{{ tls_directory }}/host.key": "{{ resilience_host.tls.key }}",
     "{{ verification_directory }}": VARIABLES["__resilience_places"]["verification"][0],
 }

@@ -40,7 +40,8 @@ __patroni_own:
     certfile: "{{ resilience_host.tls.cert }}"
     keyfile: "{{ resilience_host.tls.key }}"
     cafile: "{{ resilience_host.tls.ca }}"
-    # Anyone may read. A change needs a certificate of the hosts' authority, and the address of a member.
+    # Anyone may read. A change needs this password, a certificate of the hosts' authority, and the address of a member.
+    authentication: {username: patroni, password: "{{ ('API of ' ~ __resilience_patroni_password) | hash('sha256') }}"}
     verify_client: optional
     allowlist: "{{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.members, '{address}') }}"
   ctl:

@@ -345,6 +345,7 @@ def test_clients_in_a_transaction_are_named(monkeypatch: pytest.MonkeyPatch) -> 
 
 def test_a_pause_can_time_out_and_a_release_without_a_pause_is_no_error(monkeypatch: pytest.MonkeyPatch) -> None:
     answers: dict[str, t.Any] = {"PAUSE": program.LineTimedOut("no answer"), "RESUME": program.LineFailed("x")}
+    answers["SHOW DATABASES"] = []
     pooler = rows_pooler(monkeypatch, answers)
     assert pooler.pause(1.0) is False
     with pytest.raises(program.LineFailed):

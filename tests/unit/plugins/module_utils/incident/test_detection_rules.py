@@ -121,6 +121,14 @@ def test_consequences_of_a_missing_primary_do_not_lower_the_score() -> None:
     assert any("agent at pg-a1" in one for one in follows.unexplained)
 
 
+def test_a_lost_member_that_is_also_a_gateway_is_no_lost_gateway() -> None:
+    lost = book("one", sign("host", "gone", at="gateway"), {"hazard": "member_unseen"})
+    seen = Lab().loses("pg-a1").observed()
+    for kinds, is_sign in (({"gateway"}, True), ({"gateway", "member"}, False)):
+        found = detection_rules.match(lost, replace(seen, kinds={**seen.kinds, "pg-a1": frozenset(kinds)}))
+        assert any("host at pg-a1" in one for one in found.speaks_for) == is_sign
+
+
 def test_runbooks_for_other_engines_come_last() -> None:
     lab = Lab().fails("pg-a1", "sessions", "slots")
     here, there = (book(name, sign("sessions", "fail", weight=3)) for name in ("here", "there"))

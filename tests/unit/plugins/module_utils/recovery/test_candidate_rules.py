@@ -276,6 +276,13 @@ def test_a_failover_with_two_primaries_is_refused() -> None:
     refused(error.value, "pg-a1 and pg-a2", "split_brain")
 
 
+def test_a_failover_does_not_advise_a_switchover_if_the_standby_is_lost() -> None:
+    blocked = {**cluster(A1, unseen("pg-a2")), "hazards": [{"code": "no_synchronous_standby"}]}
+    with pytest.raises(RefusedError) as error:
+        candidate_rules.failover(blocked, rpo_seconds=0)
+    assert error.value.next_playbook == "detect"
+
+
 def test_a_failover_is_refused_while_a_primary_accepts_writes() -> None:
     with pytest.raises(RefusedError) as error:
         candidate_rules.failover(cluster(A1, unseen("pg-a2"), B1), lost="pg-a2")
