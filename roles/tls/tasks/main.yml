@@ -61,7 +61,10 @@
 # They may have had it while the host had only one key.
 - name: Keep the users of monitoring from reading the host's TLS key
   ansible.builtin.shell:
-    cmd: "! getent group {{ tls_group | quote }} | grep -qE '[:,]{{ item }}(,|$)' || gpasswd --delete {{ item }} {{ tls_group | quote }}"
+    cmd: |
+      set -euo pipefail
+      [[ " $(id --groups --name {{ item | quote }}) " != *" {{ tls_group }} "* ]] || gpasswd --delete {{ item | quote }} {{ tls_group | quote }}
+    executable: /bin/bash
   loop: "{{ tls_readers if __tls != resilience_host.tls else [] }}"
   register: __tls_taken
   changed_when: __tls_taken.stdout | length > 0
