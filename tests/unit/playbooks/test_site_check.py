@@ -82,7 +82,7 @@ def test_check_mode_works_on_hosts_without_any_setup(tmp_path: Path, engine: str
 
 
 @pytest.mark.parametrize("options", [[], ["--check"]])
-def test_missing_hosts_and_an_unknown_system_are_named_together_before_the_first_change(
+def test_a_missing_store_and_an_unknown_system_are_named_together_before_the_first_change(
     tmp_path: Path, options: list[str]
 ) -> None:
     secrets = ["replication_password", "monitor_password", "probe_password", "cipher_passphrase"]
@@ -97,6 +97,6 @@ def test_missing_hosts_and_an_unknown_system_are_named_together_before_the_first
     only_first_play = ["--tags", "always", "-e", f"__resilience_root={tmp_path}/host"]
     system = ["-e", json.dumps({"ansible_facts": {"distribution": "Rocky", "distribution_version": "9.4"}})]
     said = played(tmp_path, "fraiseql.resilience.site", *only_first_play, *system, *options).stdout
-    for told in ("exactly one repository host", "needs a gateway", "needs an observer", "runs Rocky 9.4"):
+    for told in ("Backups need a bucket", "runs Rocky 9.4"):
         assert told in said, said
     assert "Nothing was changed." in said and not (tmp_path / "host").exists()
