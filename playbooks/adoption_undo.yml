@@ -4,7 +4,6 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: adoption_undo
-    needed_functions: [repositories]
 
 - name: Restore the earlier configuration of members and repository host
   hosts: >-

@@ -2,11 +2,21 @@
 # Purpose, examples and inputs: backup_report.meta.yml
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
+
+- name: Read the records of the hosts that take backups
+  hosts: "resilience_backups_{{ resilience_cluster | default('') }}"
+  gather_facts: false
+  any_errors_fatal: true
+  max_fail_percentage: 0
+  tasks:
+    - name: Read the records of backups and verifications
+      fraiseql.resilience.backup_report:
+        state: read
+        stanza: "{{ resilience_layout.stanza }}"
+      register: backup_records
 
 - name: Create the backup report
-  hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
+  hosts: "{{ hostvars.localhost.resilience_layout.reader | default([]) }}"
   gather_facts: false
   tasks:
     - name: Read the recovery window of the repositories or report the error
@@ -21,17 +31,13 @@
           ansible.builtin.debug:
             var: window.msg
 
-    - name: Read the list of repositories from the repository host
-      ansible.builtin.slurp:
-        src: /etc/fraiseql-resilience/repository.json
-      register: descriptor
-
     - name: Write the backup report
       fraiseql.resilience.backup_report:
         name: "{{ resilience_cluster }}"
         stanza: "{{ resilience_layout.stanza }}"
         month: "{{ resilience_report_month | default(omit) }}"
-        repos: "{{ (descriptor.content | b64decode | from_json).repos }}"
+        repos: "{{ resilience_layout.repos }}"
+        records: "{{ resilience_layout.backup_hosts | map('extract', hostvars, ['backup_records', 'records']) }}"
         objectives: "{{ resilience_layout.objectives }}"
         windows: "{{ window.windows | default(omit) }}"
         directory: "{{ resilience_report_directory | default('reports') }}"

@@ -3,7 +3,7 @@ short_description: &purpose >-
   Failback: after a lost region has returned, make its members follow again, and switch the primary back to it without a failed
   transaction.
 description: |
-  The target is the region of the repository host, or resilience_home_region.
+  The target is resilience_home_region.
 argument_specs:
   failback:
     short_description: *purpose
@@ -13,6 +13,6 @@ argument_specs:
     includes: [begin, rejoin, switchover]
     options:
       resilience_home_region:
-        description: The region that gets the primary. By default that of the repository host.
+        description: The region that gets the primary. By default that of the repository host, or else of the first member.
         type: str
         context: {setting: true}

@@ -4,7 +4,7 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: failback
-    needed_functions: [repositories, gateways]
+    needed_functions: [gateways]
 
 - name: Choose the home region of the primary
   hosts: localhost
@@ -12,10 +12,8 @@
   tasks:
     - name: Store the home region of the primary in a variable
       ansible.builtin.set_fact:
-        resilience_candidate_region: "{{ resilience_home_region | default(hostvars[repository].resilience_region) }}"
+        resilience_candidate_region: "{{ resilience_home_region | default(hostvars[resilience_layout.backup_hosts | first].resilience_region) }}"
         failback_nested: "{{ resilience_evidence.joined }}"
-      vars:
-        repository: "{{ resilience_layout.repository_host }}"
 
 - name: Rejoin the members that have returned
   ansible.builtin.import_playbook: rejoin.yml

@@ -9,8 +9,7 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    # Ansible needs the name of a host even if it skips a task.
-    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
+    repository: "{{ resilience_layout.reader }}"
     with_host: "{{ resilience_layout.repository_host | length > 0 }}"
     repository_there: "{{ with_host and not repository_away }}"
     nested: "{{ hostvars.localhost.resilience_evidence.joined }}"

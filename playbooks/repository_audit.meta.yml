@@ -1,5 +1,5 @@
 ---
-short_description: &purpose Check whether the second repository would survive an attacker with the cluster's key, and whether it is complete.
+short_description: &purpose Check whether the S3 bucket would survive an attacker with the cluster's key, and whether it is complete.
 description: |
   Nothing is changed.
 

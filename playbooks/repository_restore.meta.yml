@@ -1,6 +1,6 @@
 ---
 short_description: &purpose >-
-  Restore the objects of the second repository from their earlier versions, after an attacker has overwritten or deleted them.
+  Restore the objects of the S3 bucket from their earlier versions, after an attacker has overwritten or deleted them.
 description: |
   First revoke the stolen key at the object store, or the attacker can continue. Needs the key of the bucket's owner:
   resilience_s3_owner_key and resilience_s3_owner_secret. Only the control node uses it. The plan names the time of the first damage. The

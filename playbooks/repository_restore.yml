@@ -1,23 +1,21 @@
 ---
 # Purpose, examples and inputs: repository_restore.meta.yml
-- name: Check that recovering repository 2 is confirmed and approved
+- name: Check that recovering the bucket is confirmed and approved
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: repository_restore
-    needed_functions: [repositories]
 
-- name: Recover repository 2 from older object versions
+- name: Recover the bucket from older object versions
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
     damaged:
       name: nothing_is_damaged
       verdict: "{{ 'unknown' if audit.damaged is none else 'passed' if audit.damaged == 0 else 'failed' }}"
       reason: "{{ audit.checks | selectattr('name', '==', 'history') | map(attribute='reason') | first }}"
-    unchecked: {name: repository_was_checked, verdict: unknown, reason: pgBackRest reported nothing about repository 2}
+    unchecked: {name: repository_was_checked, verdict: unknown, reason: pgBackRest reported nothing about the bucket}
   tasks:
-    - name: Find the damaged objects of repository 2
+    - name: Find the damaged objects of the bucket
       ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
 
     - name: Check that resilience_repository_before is set
@@ -27,20 +25,20 @@
           resilience_repository_before is not set. Found: {{ damaged.reason }}
         kind: input
         next_step: >-
-          set resilience_repository_before to the time when the first object of repository 2 was damaged{{ '' if audit.damaged_since else
+          set resilience_repository_before to the time when the first object of the bucket was damaged{{ '' if audit.damaged_since else
           ', such as 2026-11-26 09:41:07+00' }}
         # Without a known time, a command would offer a wrong one.
         next_variables: "{{ {'resilience_repository_before': audit.damaged_since} if audit.damaged_since else omit }}"
 
-    - name: Restore undamaged versions of repository 2's objects
+    - name: Restore undamaged versions of the bucket's objects
       fraiseql.resilience.s3_repository_restore:
-        endpoint: "{{ resilience_s3_address | default(store.endpoint) }}"
-        port: "{{ store.port }}"
-        region: "{{ store.region }}"
-        uri_style: "{{ store.uri_style }}"
+        endpoint: "{{ resilience_s3_address | default(audited.endpoint) }}"
+        port: "{{ audited.port }}"
+        region: "{{ audited.region }}"
+        uri_style: "{{ audited.uri_style }}"
         ca_file: "{{ resilience_s3_ca_file | default('') }}"
-        bucket: "{{ store.bucket }}"
-        path: "{{ store.path }}"
+        bucket: "{{ audited.bucket }}"
+        path: "{{ audited.path }}"
         access_key: "{{ resilience_s3_owner_key }}"
         secret_key: "{{ resilience_s3_owner_secret }}"
         before: "{{ resilience_repository_before | default(omit, true) }}"
@@ -48,13 +46,12 @@
         retention_days: "{{ resilience_layout.objectives.retention_days }}"
       delegate_to: localhost
       vars:
-        store: "{{ resilience_layout.repositories | last }}"
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
         ansible_become: false
       register: brought_back
       changed_when: brought_back is changed and not ansible_check_mode
 
-    - name: Show the plan to recover repository 2
+    - name: Show the plan to recover the bucket
       ansible.builtin.debug:
         msg: >-
           {{ brought_back.objects }} objects, {{ (brought_back.bytes / 1048576) | round(1) }} MB, would return to their versions
@@ -63,29 +60,29 @@
       register: result_lines
       when: ansible_check_mode
 
-    - name: Record when repository 2 was recovered
+    - name: Record when the bucket was recovered
       fraiseql.resilience.rto_timer:
         mark: repository_back
         detail: "{{ brought_back.objects }} objects have their versions from before {{ brought_back.before }} again"
       when: not ansible_check_mode
 
-    - name: Check repository 2 for damaged objects again
+    - name: Check the bucket for damaged objects again
       ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
       when: not ansible_check_mode
 
     - name: Read the recovery window of the repositories
       fraiseql.resilience.recovery_window_info:
         stanza: "{{ resilience_layout.stanza }}"
-      delegate_to: "{{ resilience_repository_reader | default(repository) }}"
+      delegate_to: "{{ resilience_repository_reader | default(resilience_layout.reader) }}"
       register: window
       when: not ansible_check_mode
 
-    - name: Store the results of the checks of repository 2 in a variable
+    - name: Store the results of the checks of the bucket in a variable
       ansible.builtin.set_fact:
-        repository_checks: "{{ [damaged] + window.checks | selectattr('repo', '==', 2) | list | default([unchecked], true) }}"
+        repository_checks: "{{ [damaged] + window.checks | selectattr('repo', '==', audited.repo) | list | default([unchecked], true) }}"
       when: not ansible_check_mode
 
-    - name: Add the recovery of repository 2 to the evidence
+    - name: Add the recovery of the bucket to the evidence
       fraiseql.resilience.evidence:
         state: added
         name: repository_restore.json
@@ -107,15 +104,15 @@
     - name: Copy the evidence to the repository host
       ansible.builtin.import_tasks: tasks/common/copy_evidence.yml
 
-    - name: Check that the backups and WAL of repository 2 are complete
+    - name: Check that the backups and WAL of the bucket are complete
       fraiseql.resilience.require:
         that: wrong | length == 0
         message: >-
-          The backups and WAL of repository 2 are not complete: {{ wrong | map(attribute='reason') | join('; ') }}
+          The backups and WAL of the bucket are not complete: {{ wrong | map(attribute='reason') | join('; ') }}
         next_step: >-
           make sure that the S3 key with which the objects were damaged is revoked, then run this command again. If the same files are
-          still missing, they were missing before the damage. Then take a full backup to repository 2 with the playbook backup (-e
-          resilience_backup_repo=2 -e resilience_backup_type=full)
+          still missing, they were missing before the damage. Then take a full backup to the bucket with the playbook backup (-e
+          resilience_backup_repo={{ audited.repo }} -e resilience_backup_type=full)
         next_variables: {}
         changed: true
       vars:

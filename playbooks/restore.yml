@@ -68,7 +68,7 @@
   vars:
     prepared: "{{ restore.members | map('extract', hostvars) }}"
     member_is_new: "{{ hostvars[restore.member].new_host }}"
-    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
+    repository: "{{ resilience_layout.reader }}"
   tasks:
     # If a member was unreachable, Ansible continues with the next plays in spite of any_errors_fatal.
     - name: Check that every member answers
@@ -182,7 +182,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
+    repository: "{{ resilience_layout.reader }}"
   tasks:
     # As above: an unreachable member was not stopped, and Ansible continues with the next plays.
     - name: Check that PostgreSQL is stopped on every member
@@ -344,7 +344,7 @@
   hosts: "{{ hostvars.localhost.restoring.observer | default([]) }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host or inventory_hostname }}"
+    repository: "{{ resilience_layout.reader }}"
     repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
     store_lost: "{{ 2 in promised.left_out }}"
   tasks:

@@ -11,6 +11,7 @@ security_fixes:
   - tls - with issued certificates, monitoring has its own key, which pgBackRest and etcd's peers refuse.
   - patroni - a change through the REST API also needs a password, which only root and postgres can read.
 minor_changes:
+  - adoption_undo, backup_report, continuity, failback, repository_audit, repository_restore - need no repository host.
   - site - tries new stores, mail servers, ports, disks and certificates before the first change, and names all problems together.
   - gateway - ``gateway_session_databases`` chooses session pooling, and ``gateway_virtual_address`` shares one address with keepalived.
   - etcd - ``site`` and ``rejoin`` put a new host in the place of a lost one.
@@ -26,3 +27,4 @@ bugfixes:
   - monitoring - mail reaches a relay without TLS, on the loopback address or with ``require_tls`` set to false.
   - monitoring - the role asks the PostgreSQL exporter for its collectors. Versions 0.12 to 0.15 do not know some that the role named.
   - gateway - PgBouncer 1.21 to 1.23 keep the statements that drivers prepare.
+  - adoption_undo - stops the timers of backups and restore tests.

@@ -22,10 +22,11 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import backup_page, documents
 
 Result = dict[str, t.Any]
+KINDS = ("catalogue", "verifications", "forecasts")
 
 
 class ActionModule(ActionBase):
-    """Reads three files on the repository host, and changes nothing there."""
+    """Reads three files on the task's host, and changes nothing there."""
 
     TRANSFERS_FILES = False
     _supports_check_mode = True
@@ -33,14 +34,20 @@ class ActionModule(ActionBase):
     def run(self, tmp: str | None = None, task_vars: dict[str, t.Any] | None = None) -> Result:
         self._variables = task_vars or {}
         super().run(tmp, self._variables)
-        _validation, given = self.validate_argument_spec(documented("backup_report"))
+        _validation, given = self.validate_argument_spec(
+            documented("backup_report"), required_if=[("state", "written", ("name", "records"))]
+        )
+        kept = records.files(given["stanza"], Path(given["records_directory"]))
         now = time.time()
         try:
+            if given["state"] == "read":
+                return {"changed": False, "records": {kind: self._read(getattr(kept, kind)) for kind in KINDS}}
+            known = _known(given["records"], kept, given["repos"])
             period = periods.period_of(given["month"], now)
             report = {
                 "cluster": given["name"],
                 "stanza": given["stanza"],
-                **reports.backup_report(self._known(given), period, given["objectives"], now, given["windows"]),
+                **reports.backup_report(known, period, given["objectives"], now, given["windows"]),
             }
             place = Path(given["directory"]).absolute() / f"backups-{given['name']}-{period.file_part}"
             answer = documents.written(
@@ -50,23 +57,13 @@ class ActionModule(ActionBase):
         except ResilienceError as error:
             return advice.failure(error, self._variables)
 
-    def _known(self, given: Result) -> Known:
-        kept = records.files(given["stanza"], Path(given["records_directory"]))
-        read = {name: self._read(getattr(kept, name)) for name in ("catalogue", "verifications", "forecasts")}
-        problems = [problem for lines in read.values() for problem in lines.problems]
-        return Known(**{name: lines.records for name, lines in read.items()}, repos=given["repos"], problems=problems)
-
-    def _read(self, path: Path) -> records.Lines:
-        """Read a file on the task's host. A missing file has no records yet.
+    def _read(self, path: Path) -> str:
+        """A file of the task's host, in Base64. A missing file has no records yet.
 
         :raises UnknownError: the host does not answer, or the file cannot be read.
         """
         there = self._asked("ansible.builtin.stat", path=str(path), get_checksum=False, get_mime=False)
-        if not there["stat"]["exists"]:
-            return records.Lines()
-        return records.parse(
-            base64.b64decode(self._asked("ansible.builtin.slurp", src=str(path))["content"]), path.name
-        )
+        return str(self._asked("ansible.builtin.slurp", src=str(path))["content"]) if there["stat"]["exists"] else ""
 
     def _asked(self, module: str, **arguments: t.Any) -> Result:
         answer = self._execute_module(module_name=module, module_args=arguments, task_vars=self._variables)
@@ -77,3 +74,12 @@ class ActionModule(ActionBase):
                 next_step=f"make sure that Ansible can log in to {host} and read {path}, then run this command again",
             )
         return t.cast("Result", answer)
+
+
+def _known(hosts: list[Result], kept: records.Files, repos: list[int]) -> Known:
+    read = {
+        kind: records.merged([records.parse(base64.b64decode(one[kind]), getattr(kept, kind).name) for one in hosts])
+        for kind in KINDS
+    }
+    problems = [problem for lines in read.values() for problem in lines.problems]
+    return Known(**{kind: lines.records for kind, lines in read.items()}, repos=repos, problems=problems)

@@ -28,7 +28,10 @@ from witness import Witness
 
 CLUSTER, STORE = "orders", "store-b"
 HOSTS = ("pg-a1", "pg-a2", "pg-b1")
-NAMES = ("one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure")
+HELPERS = ("repo-a", "observer")
+NAMES = (
+    "one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure", "growing", "six",
+)  # fmt: skip
 RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600
 RESTARTS = ("-e", "postgresql_restart_allowed=true", "-e", "postgresql_restart_primary_allowed=true")
@@ -104,7 +107,7 @@ class SmallSite:
             f"Host {host}\n HostName {self.lab.variable(host, 'ansible_host')}\n User root\n"
             f" IdentityFile {self.lab.directory}/ssh/id_ed25519\n"
             f" UserKnownHostsFile {self.lab.directory}/ssh/known_hosts\n"
-            for host in HOSTS
+            for host in HOSTS + HELPERS
         ]
         (self.home / "ssh_config").write_text("".join(entries), encoding="utf-8")
         if tarball:
@@ -136,6 +139,17 @@ class SmallSite:
         """Add variables to the cluster. They override those of the inventory file."""
         self.vault.with_name("own.yml").write_text(yaml.safe_dump(variables), encoding="utf-8")
 
+    def regroup(self, functions: t.Mapping[str, t.Sequence[str]], regions: t.Mapping[str, str]) -> None:
+        """Give the cluster these hosts. Those without an entry in ``regions`` are in its first region."""
+        cluster = yaml.safe_load(self.inventory.read_text(encoding="utf-8"))[CLUSTER]
+        groups = {function: {"hosts": dict.fromkeys(hosts)} for function, hosts in functions.items()}
+        cluster["hosts"] = {
+            host: {"resilience_region": regions[host]} if host in regions else None
+            for hosts in functions.values()
+            for host in hosts
+        }
+        self.inventory.write_text(yaml.safe_dump({CLUSTER: cluster, **groups}, sort_keys=False), encoding="utf-8")
+
     @staticmethod
     def edit(path: Path, changes: t.Mapping[str, str]) -> int:
         before = after = path.read_text(encoding="utf-8")
@@ -166,14 +180,14 @@ class SmallSite:
         [primary] = [host for host in hosts if self.lab.value(host, "SELECT pg_is_in_recovery()") == "f"]
         return primary
 
-    def writer(self, *gateways: str, patience: float = 30) -> Witness:
-        """A client on the store's host, which knows these gateways. It writes to a table with their names."""
-        table = table_of(*gateways)
-        return Witness(self.lab, self.dsn(*gateways), interval=0.05, patience=patience, origin=STORE, table=table)
+    def writer(self, *gateways: str, patience: float = 30, port: int = 6432, origin: str = STORE) -> Witness:
+        """A client that knows these gateways. It writes to a table with their names."""
+        dsn = self.dsn(*gateways, port=port)
+        return Witness(self.lab, dsn, interval=0.05, patience=patience, origin=origin, table=table_of(*gateways))
 
-    def dsn(self, *gateways: str) -> str:
+    def dsn(self, *gateways: str, port: int = 6432) -> str:
         password = yaml.safe_load(self.vault.read_text(encoding="utf-8"))["resilience_probe_password"]
-        return f"host={','.join(gateways)} port=6432 dbname=resilience user=resilience_probe password={password}"
+        return f"host={','.join(gateways)} port={port} dbname=resilience user=resilience_probe password={password}"
 
     def lost(self, writer: Witness, primary: str) -> set[int]:
         rows = self.lab.sql(primary, f"SELECT number FROM resilience.{writer.table}", "resilience")
@@ -239,13 +253,13 @@ def begin(site: SmallSite, *hosts: str) -> int:
     return lines
 
 
-def come_back(site: SmallSite, *hosts: str, **variables: t.Any) -> None:
+def come_back(site: SmallSite, *members: str, helpers: t.Sequence[str] = (), **variables: t.Any) -> None:
     """Destroy all hosts, and restore the cluster onto empty ones."""
-    primary = site.primary(*hosts)
+    primary, hosts = site.primary(*members), [*members, *helpers]
     site.lab.sql(primary, ROWS)
     site.lab.said(primary, "runuser -u postgres -- pgbackrest --stanza=orders check")
     for host in hosts:
         site.destroy(host)
     site.rent(*hosts)
     site.operate("restore", accept_loss="all hosts are lost", **variables)
-    assert [site.lab.value(host, COUNT) for host in hosts] == ["1000"] * len(hosts)
+    assert [site.lab.value(host, COUNT) for host in members] == ["1000"] * len(members)

@@ -9,6 +9,7 @@ tests/bench/small_sites.py counts the recorded properties. CI runs the test of o
 from __future__ import annotations
 
 import contextlib
+import json
 import re
 import shlex
 import time
@@ -19,7 +20,7 @@ import pytest
 import yaml
 from hand_made import Cluster
 from lab_hosts import eventually
-from small_site import COUNT, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented
+from small_site import COUNT, HELPERS, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented
 
 Record = t.Callable[[str, object], None]
 
@@ -59,16 +60,56 @@ def check_monitoring_changes_nothing(site: SmallSite, host: str, other: str) -> 
     assert [status(key, f"https://{other}:2380/version") for key in ("host", "monitoring")] == ["200", "000"]
 
 
-def lose(site: SmallSite, lost: str, hosts: t.Sequence[str], act: t.Callable[[], object]) -> None:
-    """Destroy a host while a client writes through its gateway. Then replace it."""
-    left = [host for host in hosts if host != lost]
-    with site.writer(lost, *left, patience=3) as writer:
+def lose(
+    site: SmallSite, lost: str, members: t.Sequence[str], act: t.Callable[[], object], gateways: t.Sequence[str] = ()
+) -> None:
+    """Destroy a host while a client writes, through this host if it is a gateway. Then replace it."""
+    left, origin = [host for host in members if host != lost], members[0] if lost == STORE else STORE
+    with site.writer(*sorted(gateways or members, key=lost.__ne__), patience=3, origin=origin) as writer:
         site.destroy(lost)
         act()
         writer.await_acks(20, since=time.monotonic(), seconds=300)
     assert site.lost(writer, eventually(lambda: site.primary(*left), seconds=60)) == set()
-    site.rent(lost)
-    site.operate("rejoin")
+    site.rent(*{lost} - {STORE})
+    site.operate("rejoin" if lost in members else "site")
+
+
+def test_six_hosts_with_two_gateways_survive_the_loss_of_each_and_of_all(built: Path, record_property: Record) -> None:
+    primary, standby, far = HOSTS
+    with rented(named("six"), built, *HOSTS, *HELPERS) as site:
+        site.init(primary, standby)
+        site.fill_in()
+        functions = {"members": HOSTS, "repositories": HELPERS[:1], "gateways": HELPERS, "observers": HELPERS[::-1]}
+        site.regroup(functions, {far: "far", "observer": "third"})
+        site.set(pgbackrest_receiver_enabled=True)
+        site.succeed("site")
+        for lost in ("observer", STORE, "repo-a", far, standby, primary):
+            # A switchover shows that operations go on without the first observer.
+            acts = {"observer": lambda: site.succeed("switchover", "--check"), primary: lambda: follow_detect(site)}
+            lose(site, lost, HOSTS, acts.get(lost, lambda: None), gateways=HELPERS)
+            record_property(f"lost {lost}", "survived")
+        come_back(site, *HOSTS, helpers=HELPERS)
+        site.succeed("status")
+        record_property("all_lost", "restored")
+
+
+def test_one_host_grows_to_two_regions_while_a_client_writes(built: Path, record_property: Record) -> None:
+    near, far = (*HOSTS[:2], HELPERS[0]), HOSTS[2]
+    with rented(named("growing"), built, *near, far) as site:
+        site.init(near[0])
+        site.fill_in()
+        site.edit(site.inventory, {"postgresql_peer_networks: []": f"postgresql_peer_networks: [{site.subnet}]"})
+        site.succeed("site")
+        failed = []
+        for members in (near[:2], near, (*near, far)):
+            site.regroup({"members": members, "gateways": members, "etcd": near * (len(members) > 2)}, {far: "far"})
+            site.set(resilience_ha_engine="patroni" if len(members) > 2 else "manual")
+            with site.writer(near[0], port=6432 if failed else 5432) as writer:
+                site.succeed("site")
+            assert site.lost(writer, site.primary(*members)) == set()
+            failed.append(writer.failed())
+            site.succeed("status")
+        record_property("failed_while_growing", failed)
 
 
 def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_property: Record) -> None:
@@ -127,6 +168,22 @@ def test_running_servers_are_adopted(built: Path, record_property: Record, count
         site.lab.sql(hosts[0], ROWS)
         record_property("lines", begin(site, *hosts))
         assert [site.lab.value(host, COUNT) for host in hosts] == ["1000"] * count
+        check_reports(site)
+        site.operate("adoption_undo")
+        for host in hosts:
+            assert "resilience-" not in site.lab.said(host, "systemctl list-units --type=timer --state=active")
+            assert site.lab.value(host, COUNT) == "1000"
+
+
+def check_reports(site: SmallSite) -> None:
+    """Without a repository host, the members have the records, and the bucket is repository 1."""
+    site.succeed("backup_report")
+    [report] = [json.loads(path.read_text(encoding="utf-8")) for path in site.home.glob("reports/backups-*.json")]
+    assert [{row["verdict"] for row in report[kind]} for kind in ("backups", "verifications")] == [{"passed"}] * 2
+    store = {"s3_address": site.lab.variable(STORE, "ansible_host"), "s3_ca_file": f"{site.lab.directory}/pki/ca.crt"}
+    owner = {f"s3_owner_{part}": site.lab.secrets[f"resilience_s3_owner_{part}"] for part in ("key", "secret")}
+    assert "Verdict: passed" in site.succeed("repository_audit", **store, **owner)
+    assert "0 objects" in site.succeed("repository_restore", "--check", **store, **owner)
 
 
 def test_bad_input_is_refused_then_two_gateways_share_an_address_and_pool_sessions(built: Path) -> None:

@@ -15,7 +15,6 @@
   fraiseql.resilience.confirmation:
     cluster: "{{ resilience_cluster }}"
     confirmation: "{{ resilience_cluster }}"
-    needed_functions: [repositories]
   register: confirmed
 
 - name: continuity | check_plan | Group the cluster's hosts by function
@@ -30,10 +29,9 @@
 
 # The plan is needed most when hosts are lost. What cannot be read becomes a finding.
 - name: continuity | check_plan | Read the repositories or report the error
-  delegate_to: "{{ repository }}"
+  delegate_to: "{{ resilience_layout.reader }}"
   ignore_unreachable: true
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
     stanza: "{{ resilience_layout.stanza }}"
   block:
     - name: continuity | check_plan | Read the age of the newest WAL

@@ -13,8 +13,7 @@
   fraiseql.resilience.received_wal:
     state: read
     saved: "{{ on_members.results | map(attribute='set_aside') | flatten }}"
-  # Ansible evaluates this host even if it skips the task.
-  delegate_to: &repository "{{ resilience_layout.repository_host or inventory_hostname }}"
+  delegate_to: &repository "{{ resilience_layout.reader }}"
   register: only_received
   when: cluster.engine == 'manual' and resilience_layout.repository_hosts | difference(history_unasked) | length > 0
 

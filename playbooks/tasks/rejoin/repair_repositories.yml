@@ -39,7 +39,7 @@
 - name: rejoin | repair_repositories | Repair pg_receivewal if it does not stream
   fraiseql.resilience.received_wal:
     state: repaired
-  delegate_to: "{{ resilience_layout.repository_host or inventory_hostname }}"
+  delegate_to: "{{ resilience_layout.reader }}"
   # If the repository host is lost, the next run repairs pg_receivewal.
   ignore_unreachable: true
   register: repaired

@@ -77,7 +77,7 @@ class Undo:
         if kept is None or self.check_mode:
             return kept is not None
         units = self.host.at("/etc/systemd/system").glob("resilience-*")
-        names = [path.name for path in units if path.is_file() and "@" not in path.name]
+        names = [path.name for path in units if path.is_file() and "@." not in path.name]
         # A run that was killed may have removed the server's unit already.
         names += [SERVER] if not kept.served and self._systemctl("cat", SERVER, check=False) == 0 else []
         for name in sorted(names, key=lambda name: name.endswith(".service")):

@@ -9,6 +9,7 @@ its number, and the other lines are read.
 
 from __future__ import annotations
 
+import heapq
 import json
 import os
 import typing as t
@@ -84,6 +85,12 @@ def parse(content: bytes, name: str) -> Lines:
         else:
             problems.append(f"{name}: line {number} is not a JSON object")
     return Lines(tuple(records), tuple(problems))
+
+
+def merged(hosts: t.Sequence[Lines]) -> Lines:
+    """The records of several hosts by their time. Each host's own order stays, also where its clock was set back."""
+    found = heapq.merge(*(one.records for one in hosts), key=lambda record: str(record.get("utc", "")))
+    return Lines(tuple(found), tuple(problem for one in hosts for problem in one.problems))
 
 
 def append(path: Path, record: t.Mapping[str, t.Any]) -> None:

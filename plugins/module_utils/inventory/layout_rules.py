@@ -173,6 +173,8 @@ class Layout(t.TypedDict):
     observer: str
     gateway: str
     repository_host: str
+    #: The host that reads the repositories for an operation: the repository host, or else a member.
+    reader: str
     #: Each has repo, its number in pgBackRest, and type, with the fields of that type. Type host is always number 1.
     repositories: list[dict[str, t.Any]]
     repos: list[int]
@@ -208,6 +210,7 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
     backup_hosts = having.pop(functions_rules.BACKUPS)
     repositories = _repositories(having["repositories"], [*backup_hosts, *having["members"], *names], variables)
     chosen = groups.get(functions_rules.group_of(functions_rules.OBSERVER, cluster), ())
+    observer = next(iter([*chosen, *having["observers"]]), "")
     monitoring = shared("observers", "resilience_monitoring")
     receivers = _receivers(having["repositories"], variables)
     regions = [variables.of_host(host, "resilience_region") for host in having["members"]]
@@ -228,9 +231,11 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         "backup_hosts": backup_hosts,
         "entrances": [],
         "virtual_address": shared("gateways", "gateway_virtual_address") if having["gateways"] else "",
-        "observer": next(iter([*chosen, *having["observers"]]), ""),
+        "observer": observer,
         "gateway": min(having["gateways"], default=""),
         "repository_host": next(iter(having["repositories"]), ""),
+        # The observer has answered.
+        "reader": observer if observer in backup_hosts else next(iter(backup_hosts), ""),
         "repositories": repositories,
         "repos": [one["repo"] for one in repositories],
         "receivers": receivers,

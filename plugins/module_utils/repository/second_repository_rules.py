@@ -37,7 +37,8 @@ def compared(demand: Demand, window: Facts | None, now: float) -> list[Check]:
     return [
         Check(names[0], *_whole(demand, window)),
         Check(names[1], *_newest_backup(demand, window, now)),
-        Check(names[2], *_newest_wal(demand, window, now)),
+        # Repository 1 would be compared with itself.
+        *([Check(names[2], *_newest_wal(demand, window, now))] if demand.repo != 1 else []),
     ]
 
 

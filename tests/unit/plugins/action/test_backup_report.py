@@ -24,9 +24,26 @@ def host(folder: Path, days: int = 3) -> Path:
     return folder
 
 
-def reported(control: t.Any, folder: Path, *options: str, **given: t.Any) -> t.Any:
-    task = {"name": "orders", "stanza": "orders", "directory": "reports", "records_directory": str(folder), **given}
-    return control.play([{"fraiseql.resilience.backup_report": task}], *options)
+def reported(control: t.Any, folder: Path, *options: str, others: t.Sequence[Path] = (), **given: t.Any) -> t.Any:
+    module = "fraiseql.resilience.backup_report"
+    read = {"state": "read", "stanza": "orders", "records_directory": "{{ item }}"}
+    written = {"name": "orders", "stanza": "orders", "records": "{{ read.results | map(attribute='records') }}"}
+    folders = [str(one) for one in (folder, *others)]
+    return control.play([{module: read, "loop": folders, "register": "read"}, {module: written | given}], *options)
+
+
+def test_the_records_of_hosts_that_take_turns_give_the_report_of_one_host(control: t.Any, tmp_path: Path) -> None:
+    for number, line in enumerate(months.month(3).catalogue):
+        for name in ("all", f"turn{number // 20 % 2}"):
+            records.append(records.files("orders", tmp_path / name).catalogue, line)
+
+    def report(*names: str) -> t.Any:
+        first, *others = (tmp_path / name for name in names)
+        assert reported(control, first, others=others, month="2026-11", repos=[1, 2]).rc == 0
+        said = json.loads((tmp_path / "reports" / "backups-orders-2026-11.json").read_text())
+        return said["backups"], said["gaps"]
+
+    assert report("turn0", "turn1") == report("all") != report("turn0")
 
 
 def test_both_files_are_written(control: t.Any, tmp_path: Path) -> None:
