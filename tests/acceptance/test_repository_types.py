@@ -109,6 +109,8 @@ def sftp(site: SmallSite, host: str) -> dict[str, str]:
     made = f"ssh-keygen -q -t ed25519 -N '' -f .ssh/id; ssh-keyscan {STORE} >.ssh/known_hosts; cat .ssh/id.pub"
     key = site.lab.said(host, "runuser --login postgres -c %s", f"mkdir -p .ssh; {made}").splitlines()[-1]
     site.lab.said(STORE, "useradd -m -p '*' keeper; mkdir ~keeper/.ssh; echo %s >~keeper/.ssh/authorized_keys", key)
+    own_keys = "Match User keeper\nAuthorizedKeysFile .ssh/authorized_keys"
+    site.lab.said(STORE, "echo %s >>/etc/ssh/sshd_config; systemctl reload ssh", own_keys)
     home = site.lab.said(STORE, "echo ~keeper")
     return {
         "type": "sftp",
