@@ -3,8 +3,9 @@
   ansible.builtin.uri:
     url: "https://{{ resilience_host.place }}:{{ responder_port }}/livez"
     ca_path: "{{ resilience_host.tls.ca }}"
-    client_cert: "{{ resilience_host.monitoring_tls.cert }}"
-    client_key: "{{ resilience_host.monitoring_tls.key }}"
+    # Only on observers can the key of monitoring log in.
+    client_cert: "{{ resilience_host.tls.cert }}"
+    client_key: "{{ resilience_host.tls.key }}"
     timeout: 5
     use_proxy: false
   register: __responder_livez
