@@ -47,7 +47,9 @@ def test_a_repository_host_and_s3_whose_backups_monitoring_cannot_read(built: Pa
         prove(site, record_property, "host", "s3")
         peer = f"--repo1-host={KEEPER} --repo1-host-type=tls --repo1-host-ca-file={TLS}/ca.crt"
         for key, listed in (("host", True), ("monitoring", False)):
-            login = f"--repo1-host-cert-file={TLS}/{key}.crt --repo1-host-key-file={TLS}/{key}.key"
+            # Run by root, pgBackRest refuses a key that a group may read.
+            site.lab.said(MEMBER, f"install --mode=600 {TLS}/{key}.key /root/key")
+            login = f"--repo1-host-cert-file={TLS}/{key}.crt --repo1-host-key-file=/root/key"
             said = site.lab.on(MEMBER).run(f"pgbackrest --no-config --stanza=orders {peer} {login} info").stdout
             assert ("full backup" in said) == listed
 
