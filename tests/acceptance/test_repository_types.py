@@ -62,7 +62,7 @@ def test_sftp_and_a_directory_and_renewed_certificates(built: Path, record_prope
         site.lab.said(MEMBER, "install -d -o postgres /srv/b")
         prove(site, record_property, "sftp", "posix")
         for name in ("host", "monitoring"):
-            shorten_certificate(site, f"{TLS}/{name}.crt")
+            shorten_certificate(site, f"{TLS}/{name}")
         site.succeed("site")
         for server in (f"-starttls postgres {MEMBER}:5432", f"{MEMBER}:9100"):
             site.lab.said(MEMBER, f"openssl s_client {server} </dev/null | openssl x509 -checkend 40000000")
@@ -126,9 +126,10 @@ def sftp(site: SmallSite, host: str) -> dict[str, str]:
 def shorten_certificate(site: SmallSite, path: str) -> None:
     """Let the member use a certificate of the same authority that ends in ten days."""
     (site.home / "ca.key").write_text(yaml.safe_load(site.vault.read_text(encoding="utf-8"))["resilience_tls_ca_key"])
+    request = site.lab.said(MEMBER, f"openssl x509 -x509toreq -copy_extensions copy -in {path}.crt -key {path}.key")
     short = subprocess.run(
-        ["openssl", "x509", "-CA", "orders/ca.crt", "-CAkey", "ca.key", "-days", "10"],
-        input=site.lab.said(MEMBER, "cat %s", path), cwd=site.home, capture_output=True, text=True, check=True,
+        ["openssl", "x509", "-req", "-copy_extensions=copy", "-CA", "orders/ca.crt", "-CAkey", "ca.key", "-days", "10"],
+        input=request, cwd=site.home, capture_output=True, text=True, check=True,
     )  # fmt: skip
-    site.lab.said(MEMBER, "echo %s >%s", short.stdout, path)
+    site.lab.said(MEMBER, "echo %s >%s.crt", short.stdout, path)
     site.lab.sql(MEMBER, "SELECT pg_reload_conf()")
