@@ -54,7 +54,7 @@ slow: setup ## Run the tests that create PostgreSQL servers and pgBackRest repos
 	$(IN_VENV) pytest -m 'slow and not acceptance' --numprocesses 2 --dist loadfile --no-loadscope-reorder
 
 small: setup ## Follow the quick start on one host with Debian 12, then restore onto an empty host
-	$(IN_VENV) pytest -m acceptance tests/acceptance/test_small_layouts.py -k one_host
+	$(IN_VENV) pytest -m acceptance tests/acceptance/test_small_layouts.py::test_one_host_is_green_and_comes_back_on_an_empty_host
 
 # Sanity tests to skip, because `make lint` checks the same files with ruff, yamllint and shellcheck. `make acceptance` runs them.
 REPEATED := pep8 pylint shellcheck yamllint

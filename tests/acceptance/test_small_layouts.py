@@ -93,7 +93,7 @@ def test_six_hosts_with_two_gateways_survive_the_loss_of_each_and_of_all(built: 
         record_property("all_lost", "restored")
 
 
-def test_one_host_grows_to_two_regions_while_a_client_writes(built: Path, record_property: Record) -> None:
+def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path, record_property: Record) -> None:
     near, far = (*HOSTS[:2], HELPERS[0]), HOSTS[2]
     with rented(named("growing"), built, *near, far) as site:
         site.init(near[0])
