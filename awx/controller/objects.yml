@@ -1105,8 +1105,8 @@ controller_templates:
     extra_vars:
       resilience_approval_mode: awx
   - name: 'Resilience: repository restore (without approval)'
-    description: Restore the objects of the second repository from their earlier versions, after an attacker has overwritten
-      or deleted them.
+    description: Restore the objects of the S3 bucket from their earlier versions, after an attacker has overwritten or deleted
+      them.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     project: '{{ resilience_awx_project }}'
     inventory: '{{ resilience_awx_inventory }}'
@@ -2013,8 +2013,8 @@ controller_workflows:
         success_nodes:
           - approval 1
   - name: 'Resilience: repository restore'
-    description: Restore the objects of the second repository from their earlier versions, after an attacker has overwritten
-      or deleted them.
+    description: Restore the objects of the S3 bucket from their earlier versions, after an attacker has overwritten or deleted
+      them.
     organization: '{{ resilience_awx_organization | default(''Default'', true) }}'
     allow_simultaneous: true
     survey_enabled: true

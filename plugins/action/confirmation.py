@@ -95,7 +95,8 @@ class ActionModule(ActionBase):
 
 
 def _observer(answers: t.Iterable[t.Mapping[str, t.Any]]) -> str:
-    return functions_rules.first_to_observe({str(one["item"]): one.get("stdout_lines") for one in answers})
+    said = {str(one["item"]): None if one.get("failed") else one.get("stdout_lines") for one in answers}
+    return functions_rules.first_to_observe(said)
 
 
 def _demand_whole_values(asked: t.Mapping[str, t.Any]) -> None:

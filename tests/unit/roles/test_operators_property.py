@@ -32,6 +32,7 @@ ALLOWED = {
     "patroni/run.yml: run | Stop systemd from starting PostgreSQL": "the unit of the surveyed cluster",
     "patroni/run.yml: run | Remove replication settings that Patroni replaces": "a file of role replication",
     "tls/issue.yml: issue | Remove the mark that services have not loaded the certificate": "own file",
+    "tls/main.yml: Keep the users of monitoring from reading the host's TLS key": "own group",
     "pgbackrest/run.yml: run | Stop the pgBackRest server if the cluster has no repository host": "own unit",
     "pgbackrest/configure.yml: configure | Remove the operator's files that pgBackRest would prefer":
         "only in an adoption, which has saved them; test_adoption.py",

@@ -34,7 +34,7 @@
   block:
     - name: timeline_renewed | Check that a switchover is possible
       fraiseql.resilience.require:
-        that: standbys | length > 0 and gateways | length > 0
+        that: standbys | length > 0 and resilience_layout.gateways | length > 0
         message: >-
           {{ cluster.primary }} accepts writes, but needs a new timeline: another member has archived the newer timeline
           {{ next_timeline }}, and standbys could follow it. A switchover would begin a new timeline, but {{
