@@ -183,7 +183,7 @@ def check_reports(site: SmallSite) -> None:
     store = {"s3_address": site.lab.variable(STORE, "ansible_host"), "s3_ca_file": f"{site.lab.directory}/pki/ca.crt"}
     owner = {f"s3_owner_{part}": site.lab.secrets[f"resilience_s3_owner_{part}"] for part in ("key", "secret")}
     assert "Verdict: passed" in site.succeed("repository_audit", **store, **owner)
-    assert "0 objects" in site.succeed("repository_restore", "--check", **store, **owner)
+    assert "nothing is damaged" in site.succeed("repository_restore", "--check", **store, **owner)
 
 
 def test_bad_input_is_refused_then_two_gateways_share_an_address_and_pool_sessions(built: Path) -> None:
