@@ -2,6 +2,8 @@
 
 # No round begins after this time. The start of the lab does not count.
 HOURS ?= 1
+# The hosts of the cluster: six, or one, two or three as in docs/quick-start.md. A small layout has its own engine.
+LAYOUT ?= six
 # The same seed gives the same rounds. A later run continues after the last recorded one.
 SEED ?= 1
 # Play only these steps, for example STEPS="off primary; failover". With SHORTEN=1, leave out those that a finding does not need.
@@ -15,7 +17,7 @@ SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(C
 
 soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
 	scripts/debian_packages.sh vde-switch vde-wirefilter
-	$(SOAK)/soak.py --engine $(ENGINE) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
+	$(SOAK)/soak.py --engine $(ENGINE) --layout $(LAYOUT) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
 	  $(if $(WITHOUT_REPAIR),--without-repair)
 
 soak-old-faults: setup ## Take repairs out, one at a time, and record whether the soak finds each fault in 30 minutes. SEED=900

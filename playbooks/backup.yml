@@ -16,27 +16,8 @@
           resilience_backup_type must be full, diff or incr, and resilience_backup_repo must be the number of a repository. Given:
           {{ resilience_backup_type | default('incr') }}, {{ resilience_backup_repo | default(1) }}
 
-- name: Find the primary if the cluster has no repository host
-  hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
-  gather_facts: false
-  tasks:
-    - name: Read the cluster's state from the observer
-      fraiseql.resilience.cluster_info:
-      register: cluster
-      when: not resilience_layout.repository_host
-
-    - name: Check that the cluster has a primary
-      fraiseql.resilience.require:
-        that: cluster.primary is not none
-        message: "{{ resilience_cluster }} has no primary, so no backup can be taken"
-        next_playbook: detect
-      when: not resilience_layout.repository_host
-
-    - name: Store in a variable which host takes the backup
-      ansible.builtin.set_fact:
-        backing_up: ["{{ resilience_layout.repository_host or cluster.primary }}"]
-      delegate_to: localhost
-      delegate_facts: true
+- name: Find the host that writes backups
+  ansible.builtin.import_playbook: plays/backup_host.yml
 
 - name: Take a backup of the cluster
   hosts: "{{ hostvars.localhost.backing_up | default([]) }}"

@@ -56,7 +56,7 @@
     - name: Record a new resilience_protection for later recoveries
       ansible.builtin.include_tasks: tasks/commits/update_protection.yml
       vars:
-        observers: "{{ resilience_layout.observers }}"
+        observers: "{{ resilience_layout.observers + resilience_layout.deputies }}"
       when: not ansible_check_mode and cluster.engine == 'manual'
 
 # All hosts keep their new files by now. With its old files, the old primary could not follow the new one.

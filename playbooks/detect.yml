@@ -4,7 +4,9 @@
   ansible.builtin.import_playbook: plays/known_cluster.yml
 
 - name: Collect facts about the cluster from all observers
-  hosts: "resilience_observers_{{ resilience_cluster | default('') }}"
+  hosts:
+    - "resilience_observers_{{ resilience_cluster | default('') }}"
+    - "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   ignore_unreachable: true
   tasks:
@@ -27,7 +29,7 @@
   hosts: localhost
   gather_facts: false
   vars:
-    observers: "{{ resilience_layout.observers }}"
+    observers: "{{ (resilience_layout.observers + [resilience_layout.observer]) | unique }}"
     told: "{{ observers | map('extract', hostvars) | selectattr('detected', 'defined') | map(attribute='detected') }}"
     # If one observer cannot reach a host, another observer may.
     seen: "{{ told | selectattr('screen', 'defined') | sort(attribute='blind') | first | default({}) }}"

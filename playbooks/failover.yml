@@ -18,13 +18,12 @@
       {{ with_host and resilience_lost_region | default('', true) | string | length > 0
          and resilience_layout.hosts[repository].region == resilience_lost_region | string }}
     repository_away: "{{ in_lost_region or repository_asked.unreachable | default(false) }}"
-    repository_lost: "{{ repository_away or 1 not in readable }}"
-    store_lost: "{{ 2 not in readable }}"
-    readable: "{{ repositories_asked.timelines | map(attribute='repo') | intersect([1, 2]) }}"
+    readable: "{{ repositories_asked.timelines | map(attribute='repo') | difference([1] if repository_away else []) }}"
+    in_use: "{{ resilience_layout.repos | select('in', readable) }}"
+    left_out: "{{ resilience_layout.repos | reject('in', readable) }}"
+    repository_lost: "{{ 1 in left_out }}"
     with_store: "{{ 2 in resilience_layout.repos }}"
-    left_out: "{{ (['repository 1'] if repository_lost else []) + (['repository 2'] if store_lost and with_store else []) }}"
     protection: "{{ resilience_layout.hosts[resilience_layout.members[0]].settings.resilience_protection }}"
-    in_use: "{{ readable | difference([1] if repository_away else []) }}"
     # Also gaps from before the last backup, which do not decide the verdict.
     warnings: >-
       {{ cluster.hazards | map(attribute='detail') | list
@@ -258,10 +257,10 @@
     - name: Stop archiving WAL to a repository that does not answer
       fraiseql.resilience.pgbackrest_repository:
         stanza: "{{ resilience_layout.stanza }}"
-        repo: "{{ 1 if repository_lost else 2 }}"
+        repo: "{{ item }}"
         state: lost
       delegate_to: "{{ connected.primary | default(repository, true) }}"
-      when: repository_lost != store_lost and with_store
+      loop: "{{ left_out if in_use else [] }}"
 
     - name: Complete the archive, or report why not
       when: connected.primary is not none
@@ -288,7 +287,7 @@
 
     - name: Check that a repository is available for a backup
       fraiseql.resilience.require:
-        that: not (repository_lost and store_lost)
+        that: in_use | length > 0
         message: >-
           {{ cluster.primary }} is primary and accepts writes, but its new timeline has no backup: {{ 'no repository answers'
           if with_store else 'the only repository is lost' }}. WAL collects on {{ cluster.primary }} until its disk is full
@@ -326,7 +325,7 @@
         not_tested: >-
           {{ ['The outage before this run, and commits that were acknowledged before it']
              + plan.not_tested | default(['Unlogged tables, which lose all their rows, and the libraries of extensions on the new primary'])
-             + warnings + left_out | map('regex_replace', '^', 'Archiving to ') }}
+             + warnings + left_out | map('regex_replace', '^', 'Archiving to repository ') }}
 
     - name: Show the result of the failover
       ansible.builtin.debug:

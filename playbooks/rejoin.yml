@@ -213,18 +213,18 @@
         gone: *gone
 
     # A lost primary may have archived its last segments to only one repository, or to none.
-    - name: Copy missing WAL from the other repository, or from the primary
+    - name: Copy missing WAL from other repositories, or from the primary
       fraiseql.resilience.pgbackrest_repository:
         stanza: "{{ resilience_layout.stanza }}"
         repo: "{{ item }}"
         state: present
-        refill_from: "{{ used | difference([item]) | first | default(omit) }}"
+        refill_from: "{{ used }}"
         refill: true
       delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
       vars:
         used: >-
           {{ repositories.results | selectattr('item', '==', cluster.primary) | map(attribute='repositories') | first | default([])
-             | intersect([1, 2]) }}
+             | intersect(resilience_layout.repos) }}
       when: silent_repositories | length == 0
       loop: "{{ used }}"
 

@@ -7,6 +7,18 @@
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   tasks:
+    - name: Read the cluster's state from the observer
+      fraiseql.resilience.cluster_info:
+      register: cluster
+
+    - name: Read which WAL segment the primary writes
+      ansible.builtin.include_tasks: tasks/runbook/run_sql.yml
+      vars:
+        member: "{{ cluster.primary }}"
+        statement: SELECT pg_walfile_name(pg_current_wal_lsn())
+        reads: true
+      when: cluster.primary is not none
+
     - name: Read the recovery window of the repositories or report the error
       ignore_unreachable: true
       block:
@@ -24,6 +36,7 @@
       ansible.builtin.include_tasks: tasks/repository_audit/audit_bucket.yml
       vars:
         audit_window: "{{ window }}"
+        audit_segment: "{{ member_sql.stdout if cluster.primary else '' }}"
 
     - name: Show the results of the bucket's audit
       ansible.builtin.debug:

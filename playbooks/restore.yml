@@ -345,8 +345,8 @@
   gather_facts: false
   vars:
     repository: "{{ resilience_layout.reader }}"
-    repository_lost: "{{ 1 in promised.left_out and repository_host != 'new' }}"
-    store_lost: "{{ 2 in promised.left_out }}"
+    left_out: "{{ promised.left_out | difference([1] if repository_host == 'new' else []) }}"
+    repository_lost: "{{ 1 in left_out }}"
   tasks:
     - name: Store in a variable which members were not restored
       ansible.builtin.set_fact:

@@ -4,10 +4,12 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: retire_repository_key
-    needed_functions: [repositories]
+
+- name: Find the host that writes backups
+  ansible.builtin.import_playbook: plays/backup_host.yml
 
 - name: Delete the repositories that use an earlier encryption key
-  hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
+  hosts: "{{ hostvars.localhost.backing_up | default([]) }}"
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
@@ -15,7 +17,7 @@
   vars:
     wanted: "{{ resilience_retire_generation | default(0) | int }}"
     earlier: "{{ __pgbackrest_generations | rejectattr('written') | selectattr('generation', '==', wanted | int) }}"
-    repos: "{{ (earlier | map(attribute='repos') | first | default([]))[:resilience_layout.repos | length] }}"
+    repos: "{{ earlier | map(attribute='repos') | flatten }}"
   tasks:
     - name: Read which encryption key the repositories use
       ansible.builtin.include_role:

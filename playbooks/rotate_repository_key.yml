@@ -4,10 +4,12 @@
   ansible.builtin.import_playbook: plays/begin.yml
   vars:
     operation: rotate_repository_key
-    needed_functions: [repositories]
+
+- name: Find the host that writes backups
+  ansible.builtin.import_playbook: plays/backup_host.yml
 
 - name: Check the keys and repositories before the key rotation
-  hosts: "resilience_repositories_{{ resilience_cluster | default('') }}"
+  hosts: "{{ hostvars.localhost.backing_up | default([]) }}"
   gather_facts: true
   gather_subset: ["!all", "!min", distribution]
   any_errors_fatal: true
@@ -21,7 +23,7 @@
         tasks_from: generation.yml
         public: true
 
-    - name: Check that pgBackRest is set up on the repository hosts
+    - name: Check that pgBackRest is set up on the host that writes backups
       fraiseql.resilience.require:
         that: __pgbackrest_served | int > 0
         message: "{{ inventory_hostname }} has no /etc/pgbackrest.conf, so the encryption key that the repositories use is unknown"
@@ -45,17 +47,13 @@
       ansible.builtin.set_fact:
         rotation: >-
           {{ {'from': before, 'to': after, 'begun': __pgbackrest_served | int == after.generation,
-              'earlier': before.numbers[:places], 'new': after.numbers[:places], 'kept': kept[:places], 'places': places} }}
+              'earlier': before.numbers, 'new': after.numbers, 'kept': __pgbackrest_generations[1].repos} }}
       vars:
-        places: "{{ resilience_layout.repos | length }}"
         # The new repositories have these numbers while both keys are in use, and other numbers afterwards.
         both: >-
           {{ resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
-             old=resilience_cipher_passphrases_old, serving=resilience_cipher_passphrases_old | map('int') | max) }}
-        kept: >-
-          {{ resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
-             old=resilience_cipher_passphrases_old) | selectattr('generation', '==', both[0].generation) | map(attribute='repos')
-             | first }}
+             old=resilience_cipher_passphrases_old, serving=resilience_cipher_passphrases_old | map('int') | max,
+             places=resilience_layout.repos) }}
         before:
           generation: "{{ both[0].generation }}"
           key_id: "{{ both[0].passphrase | fraiseql.resilience.key_id }}"
@@ -139,10 +137,11 @@
         next_playbook: backup
         next_variables: {resilience_backup_type: full, resilience_backup_repo: "{{ serving.without_backup | first | default(1) }}"}
 
-    - name: Read the free disk space of the repository host
+    - name: Read the free disk space of repository 1
       ansible.builtin.command:
-        argv: [df, --output=avail, --block-size=1, "{{ pgbackrest_repo1_path }}"]
+        argv: [df, --output=avail, --block-size=1, "{{ resilience_layout.repositories[0].path }}"]
       register: room
+      when: resilience_layout.repositories[0].type in ['host', 'posix']
       changed_when: false
       check_mode: false
 
@@ -161,6 +160,7 @@
         next_step: >-
           free disk space on {{ inventory_hostname }}, then run this command again
         next_variables: {}
+      when: room is not skipped
       vars:
         full: "{{ held.backups | selectattr('repo', '==', 1) | selectattr('type', '==', 'full') | map(attribute='repository_size') | max }}"
         # An earlier run may have started the full backup of the new repository. Then a part of the space is already used.
@@ -175,11 +175,10 @@
           {{ 'Generation ' ~ rotation.to.generation ~ ' is in use already; members that do not use it yet would be configured'
              if rotation.begun else
              'Key ' ~ rotation.from.key_id ~ ' (generation ' ~ rotation.from.generation ~ ') would be followed by key '
-             ~ rotation.to.key_id ~ ' (generation ' ~ rotation.to.generation ~ '): ' ~ rotation.places
+             ~ rotation.to.key_id ~ ' (generation ' ~ rotation.to.generation ~ '): ' ~ rotation.new | length
              ~ ' more repositories, each with a full backup of ' ~ (held.backups | map(attribute='size') | max / 1048576) | int
              ~ ' MB; what the earlier key encrypted stays restorable as repositories '
-             ~ (resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
-                old=resilience_cipher_passphrases_old) | rejectattr('written') | map(attribute='repos') | flatten | join(', ')) }}
+             ~ __pgbackrest_expiring | join(', ') }}
       register: result_lines
       when: ansible_check_mode
 
@@ -200,7 +199,7 @@
       changed_when: false
       when: not ansible_check_mode
 
-    - name: Group the repository hosts for the key rotation
+    - name: Group the host that writes backups for the key rotation
       ansible.builtin.add_host:
         name: "{{ inventory_hostname }}"
         groups: "{{ ['resilience_key_repositories'] + ([] if rotation.begun else ['resilience_key_repositories_both']) }}"
@@ -228,6 +227,7 @@
   tasks:
     - name: Create the login roles that the repository host will use
       ansible.builtin.include_tasks: tasks/common/create_logins.yml
+      when: resilience_layout.repository_host | length > 0
 
 - name: Create repositories for the new encryption key
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -235,7 +235,7 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tasks:
-    - name: Configure both encryption keys on the repository host
+    - name: Configure both encryption keys on the host that writes backups
       ansible.builtin.include_role:
         name: fraiseql.resilience.pgbackrest
         public: true
@@ -260,6 +260,8 @@
         name: fraiseql.resilience.pgbackrest
       vars:
         pgbackrest_serving_generation: "{{ hostvars[groups.resilience_key_repositories | first].rotation.from.generation }}"
+        # An earlier primary may have switched already.
+        pgbackrest_switch_allowed: "{{ not resilience_layout.repository_host }}"
 
 - name: Take full backups with the new encryption key
   hosts: "{{ ['resilience_key_repositories_both'] | select('in', groups) | join(':') | default('!all', true) }}"
@@ -338,13 +340,13 @@
         next_variables: {}
         changed: true
 
-- name: Switch the repository host to the new encryption key
+- name: Switch the host that writes backups to the new encryption key
   hosts: "{{ ['resilience_key_repositories'] | select('in', groups) | join(':') | default('!all', true) }}"
   gather_facts: false
   any_errors_fatal: true
   max_fail_percentage: 0
   tasks:
-    - name: Configure the new encryption key on the repository host
+    - name: Configure the new encryption key on the host that writes backups
       ansible.builtin.include_role:
         name: fraiseql.resilience.pgbackrest
         public: true
@@ -358,7 +360,7 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   tasks:
-    # Until then, the repository refuses this member's WAL, and the member keeps it.
+    # Until then, a repository host refuses this member's WAL, and the member keeps it.
     - name: Configure the new encryption key on the member
       ansible.builtin.include_role:
         name: fraiseql.resilience.pgbackrest

@@ -6,6 +6,7 @@
   vars:
     in_use:
       resilience_ha_engine: "{{ resilience_ha_engine | default('manual') }}"
+      postgresql_peer_networks: "{{ postgresql_peer_networks }}"
       postgresql_wal_level: "{{ postgresql_wal_level }}"
       postgresql_standby_delay_seconds: "{{ postgresql_standby_delay_seconds }}"
       postgresql_settings: "{{ postgresql_settings }}"
@@ -46,4 +47,4 @@
 - name: Back up the databases into the object store
   ansible.builtin.import_playbook: fraiseql.resilience.backup
   vars:
-    resilience_backup_repo: 2
+    resilience_backup_repo: "{{ 2 if 'repositories' in groups else 1 }}"

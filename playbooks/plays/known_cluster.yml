@@ -18,7 +18,7 @@
     - name: Choose an observer that answers
       ansible.builtin.include_tasks: ../tasks/common/choose_observer.yml
       # An operation within another one keeps its observer.
-      when: confirmed.layout.observers | length > 1 and 'resilience_observer_' ~ resilience_cluster not in groups
+      when: (confirmed.layout.observers + confirmed.layout.deputies) | length > 1 and 'resilience_observer_' ~ resilience_cluster not in groups
 
     - name: Group the cluster's hosts by function
       ansible.builtin.import_tasks: ../tasks/common/group_hosts.yml

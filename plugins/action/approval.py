@@ -146,7 +146,7 @@ class ActionModule(ActionBase):
                 next_step="make sure that Ansible can log in to that host; in an emergency, add"
                 " -e resilience_break_glass=<reason>",
             )
-        if looked["stat"]["exists"] or request in (settings["spent_elsewhere"] or ()):
+        if looked["stat"]["exists"] or request in settings["spent_elsewhere"]:
             raise RefusedError(
                 "the approval was already used: its operation has ended, and a new operation needs a new approval",
                 given=f"resilience_approval={settings['request']}",

@@ -12,7 +12,7 @@ version_added: 1.0.0
 author: FraiseQL contributors (@fraiseql)
 description:
   - pgBackRest cannot re-encrypt a repository, so each key has its own repositories. The serving generation has the
-    repositories 1 and 2. Another generation n has the repositories 10n + 1 and 10n + 2.
+    repositories O(places). Another generation n adds 10n to these numbers.
   - Invalid numbers or passphrases are an error. Its message contains no passphrase.
 positional: _input
 options:
@@ -24,6 +24,11 @@ options:
     description: Number of the newest generation.
     type: int
     required: true
+  places:
+    description: Numbers of the cluster's repositories.
+    type: list
+    elements: int
+    default: [1]
   old:
     description: Passphrases of earlier generations, by number.
     type: dict
@@ -44,9 +49,8 @@ EXAMPLES = r"""
 RETURN = r"""
 _value:
   description:
-    - The serving generation first, then the others from new to old. Each has C(generation), C(passphrase), C(repos) (on
-      the repository host, and in the object store), C(suffix) (of the repository's path) and C(written) (whether WAL
-      and backups go there).
+    - The serving generation first, then the others from new to old. Each has C(generation), C(passphrase), C(repos),
+      C(suffix) (of the repository's path) and C(written) (whether WAL and backups go there).
   type: list
   elements: dict
 """
@@ -57,13 +61,17 @@ from ansible.errors import AnsibleFilterError
 
 
 def key_generations(
-    passphrase: str, generation: t.Any, old: t.Mapping[t.Any, str] | None = None, serving: t.Any = None
+    passphrase: str,
+    generation: t.Any,
+    old: t.Mapping[t.Any, str] | None = None,
+    serving: t.Any = None,
+    places: t.Sequence[int] = (1,),
 ) -> list[dict[str, t.Any]]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
     from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import generations
 
     try:
-        return [one.as_dict() for one in generations(generation, passphrase, old or {}, serving)]
+        return [one.as_dict() for one in generations(generation, passphrase, old or {}, serving, places)]
     except ResilienceError as error:
         raise AnsibleFilterError(error.as_result()["msg"]) from error
 

@@ -40,8 +40,11 @@ options:
     required: true
   refill_from:
     description: >-
-      Number of the repository that has the WAL that O(repo) missed, for O(state=present). Without it, no WAL is copied.
-    type: int
+      Numbers of the repositories that have the WAL that O(repo) missed, for O(state=present). Only those count that
+      this member uses, except O(repo).
+    type: list
+    elements: int
+    default: []
   refill:
     description:
       - Whether to look for missing WAL with O(state=present), even if this member never stopped using O(repo).
@@ -81,7 +84,7 @@ EXAMPLES = r"""
     stanza: orders
     repo: 1
     state: present
-    refill_from: 2
+    refill_from: [2]
   delegate_to: pg-b1
 """
 
@@ -126,7 +129,7 @@ def argument_spec() -> dict[str, t.Any]:
         "stanza": {"type": "str", "required": True},
         "repo": {"type": "int", "default": 1},
         "state": {"type": "str", "choices": ["lost", "present", "bypassed"], "required": True},
-        "refill_from": {"type": "int"},
+        "refill_from": {"type": "list", "elements": "int", "default": []},
         "refill": {"type": "bool", "default": False},
         "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
         "user": {"type": "str", "default": "postgres"},
@@ -180,7 +183,7 @@ def taken_back(
     params: dict[str, t.Any], path: Path, before: str, check_mode: bool, run: command.Runner
 ) -> tuple[str, int]:
     """Restore the lines of the repository if it answers. Returns the configuration and the number of copied files."""
-    repo, source = params["repo"], params["refill_from"]
+    repo = params["repo"]
     client = pgbackrest.Client(run, params["stanza"], user=params["user"], timeout=params["timeout"])
     after = lost_repository.with_again(before, repo)
     if after != before and not lost_repository.answers(client, after, path, repo):
@@ -194,7 +197,7 @@ def taken_back(
     if not (lost_repository.mark(repo).exists() or params["refill"]):
         return after, 0
     stanza, count = client.info(), 0
-    if source is not None:
+    for source in sorted({*params["refill_from"]} & {*lost_repository.repositories(after)} - {repo}):
         count += lost_repository.refill(client, lost_repository.missed(client, stanza, repo, source), source)
     if params["refill"]:
         count += lost_repository.archive_inherited(client, stanza, repo, after)

@@ -32,6 +32,10 @@ options:
   writer_secret:
     description: Secret of O(writer_key).
     type: str
+  primary_segment:
+    description: The WAL segment that the primary was writing before O(window). Repository 1 is compared with it.
+    type: str
+    default: ""
   window:
     description: >-
       Result of M(fraiseql.resilience.recovery_window_info) for all repositories, from a host with
@@ -130,6 +134,7 @@ def argument_spec() -> dict[str, t.Any]:
         "retention_days": {"type": "float", "required": True},
         "writer_key": {"type": "str", "no_log": True},
         "writer_secret": {"type": "str", "no_log": True},
+        "primary_segment": {"type": "str", "default": ""},
         "window": {"type": "dict"},
         "repo": {"type": "int", "default": 2},
         "backup_age_days": {"type": "float", "default": 8.0},
@@ -144,6 +149,7 @@ def act(params: dict[str, t.Any], now: float) -> dict[str, t.Any]:
     """
     store = s3.Store.of(params)
     demand = Demand(
+        primary_segment=params["primary_segment"],
         retention_days=params["retention_days"],
         prefix=store.prefix,
         repo=params["repo"],

@@ -143,9 +143,9 @@ class SavedLab:
 
 def serves(lab: Lab) -> bool:
     """Whether pg_receivewal and each standby stream, and a client reaches the primary through the gateway."""
-    login = {**lab.login("probe"), "host": "observer", "port": 6432, "dbname": "resilience", "sslmode": "require"}
+    login = {**lab.login("probe"), **lab.entrance, "dbname": "resilience"}
     streams = lab.client("SELECT count(*) FROM pg_stat_replication", **login)
-    return streams.rows == [[str(len(lab.members))]]
+    return streams.rows == [[str(len(lab.members) - 1 + len(lab.group("repositories")))]]
 
 
 def as_root(*command: str | Path) -> str:

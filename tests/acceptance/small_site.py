@@ -26,11 +26,14 @@ from lab_hosts import Lab
 from labs import FOLDER, PLAYBOOK, TOP, play
 from witness import Witness
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id
+
 CLUSTER, STORE = "orders", "store-b"
 HOSTS = ("pg-a1", "pg-a2", "pg-b1")
 HELPERS = ("repo-a", "observer")
 NAMES = (
     "one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure", "growing", "six",
+    "shared",
 )  # fmt: skip
 RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600
@@ -134,6 +137,12 @@ class SmallSite:
                 'vault_s3_secret: ""': f"vault_s3_secret: {secrets['lab_s3_key_secret']}",
             },
         )
+
+    @property
+    def bucket(self) -> dict[str, t.Any]:
+        """The entry of pgbackrest_repositories that :meth:`fill_in` has completed."""
+        variables = yaml.safe_load(self.inventory.read_text(encoding="utf-8"))[CLUSTER]["vars"]
+        return dict(*variables["pgbackrest_repositories"])
 
     def set(self, **variables: t.Any) -> None:
         """Add variables to the cluster. They override those of the inventory file."""
@@ -251,6 +260,18 @@ def begin(site: SmallSite, *hosts: str) -> int:
         site.succeed(playbook)
     assert any("TEST" in site.lab.said(host, "cat %s || true", MAIL) for host in hosts)
     return lines
+
+
+def rotate_key(site: SmallSite) -> None:
+    """Change to the second generation of the repositories' key, as docs/encryption.md describes."""
+    secrets = yaml.safe_load(site.vault.read_text(encoding="utf-8"))
+    old, new = secrets["resilience_cipher_passphrase"], os.urandom(24).hex()
+    escrow = site.home / "escrow.yml"
+    escrow.write_text(yaml.safe_dump({key_id(one): one for one in (old, new)}), encoding="utf-8")
+    secrets |= {"resilience_cipher_passphrase": new, "resilience_cipher_passphrases_old": {1: old}}
+    secrets |= {"resilience_cipher_generation": 2, "resilience_key_escrow": str(escrow)}
+    site.vault.write_text(yaml.safe_dump(secrets), encoding="utf-8")
+    site.operate("rotate_repository_key")
 
 
 def come_back(site: SmallSite, *members: str, helpers: t.Sequence[str] = (), **variables: t.Any) -> None:

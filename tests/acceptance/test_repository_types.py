@@ -17,7 +17,7 @@ from pathlib import Path
 import yaml
 from lab_hosts import eventually
 from labs import TOP
-from small_site import COUNT, HOSTS, ROWS, STORE, SmallSite, named, rented
+from small_site import COUNT, HOSTS, ROWS, STORE, SmallSite, named, rented, rotate_key
 
 Record = t.Callable[[str, object], None]
 
@@ -54,13 +54,20 @@ def test_a_repository_host_and_s3_whose_backups_monitoring_cannot_read(built: Pa
             assert ("full backup" in said) == listed
 
 
-def test_sftp_and_a_directory_and_renewed_certificates(built: Path, record_property: Record) -> None:
+def test_sftp_a_directory_and_s3_with_a_new_key_and_new_certificates(built: Path, record_property: Record) -> None:
     with rented(named("files"), built, MEMBER) as site:
         site.init(MEMBER)
         site.fill_in()
-        site.set(pgbackrest_repositories=[sftp(site, MEMBER), {"type": "posix", "path": "/srv/b"}])
+        site.set(pgbackrest_repositories=[sftp(site, MEMBER), {"type": "posix", "path": "/srv/b"}, site.bucket])
         site.lab.said(MEMBER, "install -d -o postgres /srv/b")
-        prove(site, record_property, "sftp", "posix")
+        prove(site, record_property, "sftp", "posix", "s3")
+        before = site.lab.value(MEMBER, "SELECT now()")
+        site.lab.sql(MEMBER, "DELETE FROM invoices")
+        rotate_key(site)
+        assert "is still needed" in site.run("retire_repository_key", confirm="orders", retire_generation=1).stdout
+        site.lab.said(MEMBER, "systemctl start resilience-expire-earlier")
+        site.operate("restore", restore_type="time", restore_target=before, restore_repo=13)
+        assert site.lab.value(MEMBER, COUNT) == "1000"
         for name in ("host", "monitoring"):
             shorten_certificate(site, f"{TLS}/{name}")
         site.succeed("site")

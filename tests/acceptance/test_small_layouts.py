@@ -17,10 +17,9 @@ import typing as t
 from pathlib import Path
 
 import pytest
-import yaml
 from hand_made import Cluster
 from lab_hosts import eventually
-from small_site import COUNT, HELPERS, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented
+from small_site import COUNT, HELPERS, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented, rotate_key
 
 Record = t.Callable[[str, object], None]
 
@@ -93,6 +92,32 @@ def test_six_hosts_with_two_gateways_survive_the_loss_of_each_and_of_all(built: 
         record_property("all_lost", "restored")
 
 
+def test_a_member_is_the_repository_host_and_the_only_observer_is_lost(built: Path) -> None:
+    first, keeper = members = HOSTS[:2]
+    with rented(named("shared"), built, *members, "observer") as site:
+        site.init(*members)
+        site.fill_in()
+        site.regroup({"members": members, "gateways": members, "repositories": [keeper], "observers": ["observer"]}, {})
+        site.succeed("site")
+        site.succeed("verify")
+        site.destroy("observer")
+        with site.writer(*members) as writer:
+            site.operate("switchover")
+        assert (writer.failed(), site.primary(*members)) == (0, keeper)
+        with site.writer(keeper, first, patience=3) as writer:
+            site.destroy(keeper)
+            follow_detect(site)
+            writer.await_acks(20, since=time.monotonic())
+        assert site.lost(writer, first) == set()
+        site.rent(keeper, "observer")
+        site.succeed("site")
+        rotate_key(site)
+        site.succeed("verify")
+        site.succeed("status")
+        come_back(site, *members, helpers=["observer"])
+        site.succeed("status")
+
+
 def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path, record_property: Record) -> None:
     near, far = (*HOSTS[:2], HELPERS[0]), HOSTS[2]
     with rented(named("growing"), built, *near, far) as site:
@@ -136,6 +161,7 @@ def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_prop
         assert f"{second} takes the backups" in site.lab.said(first, "journalctl --unit resilience-backup@1-incr")
         assert f"{first} runs the restore tests" in site.lab.said(second, "journalctl --unit resilience-verify@quick-1")
         site.succeed("status")
+        rotate_key(site)
         come_back(site, *hosts)
         site.succeed("status")
         record_property("all_lost", "restored")
@@ -221,9 +247,8 @@ def check_gateways(site: SmallSite, *hosts: str) -> None:
 
 def check_bad_input(site: SmallSite, first: str, second: str) -> None:
     """Five mistakes at once. Afterwards, they are repaired."""
-    [store] = yaml.safe_load(site.inventory.read_text(encoding="utf-8"))["orders"]["vars"]["pgbackrest_repositories"]
     site.set(
-        pgbackrest_repositories=[store | {"bucket": "misspelt"}, store | {"secret": "not the secret"}],
+        pgbackrest_repositories=[site.bucket | {"bucket": "misspelt"}, site.bucket | {"secret": "not the secret"}],
         resilience_postgresql_data_directory="/dev/shm/data",
     )
     closed = "table inet closed { chain input { type filter hook input priority 0; tcp dport 5432 drop; }; }"

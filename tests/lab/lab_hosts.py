@@ -236,6 +236,13 @@ class Lab:
     def members(self) -> list[str]:
         return self.group("members")
 
+    @property
+    def entrance(self) -> dict[str, str]:
+        """libpq's parameters for a client of the gateways, or else of the only member."""
+        gateways = self.group("gateways")
+        hosts, port = (gateways, "6432") if gateways else (self.members, "5432")
+        return {"host": ",".join(hosts), "port": port, "sslmode": "require", "connect_timeout": "3"}
+
     def primaries(self) -> list[str]:
         return [name for name in self.members if self.value(name, "SELECT pg_is_in_recovery()") == "f"]
 

@@ -16,8 +16,7 @@ from machines import Machines
 
 TELLER = Path(__file__).with_name("teller.py")
 BANK = "dbname=bank user=bank password=bank"
-GATEWAY = "host=observer port=6432 sslmode=require"
-SHOP = f"psql -Xq '{GATEWAY} dbname=shop user=shop password=shop'"
+SHOP = 'psql -Xq "$ENTRANCE dbname=shop user=shop password=shop"'
 #: It reads and answers, but its target takes nothing, so it confirms nothing.
 CONSUMER = """
 import psycopg2.extras, time
@@ -64,7 +63,7 @@ class Tellers:
 
     def __enter__(self) -> Tellers:
         direct = dict.fromkeys(self._machines.lab.members, BANK)
-        for host, dsn in {**direct, "observer": f"{BANK} {GATEWAY}"}.items():
+        for host, dsn in {**direct, "observer": f"{BANK} {entrance(self._machines)}"}.items():
             threading.Thread(target=self._keep_running, args=(host, dsn), daemon=True).start()
         return self
 
@@ -98,11 +97,15 @@ class Tellers:
             self._transfers[said["id"]] = earlier._replace(**said) if earlier else Transfer(**said)
 
 
+def entrance(machines: Machines) -> str:
+    return " ".join(f"{name}={value}" for name, value in machines.lab.entrance.items())
+
+
 def start_nuisance(machines: Machines, host: str, name: str) -> None:
     """It ends with its host, or with :func:`end_nuisances`."""
     unit = f"systemd-run --quiet --collect --unit=nuisance-{name} --uid=postgres --expand-environment=no"
     argv = machines.inside(host, f'{unit} bash -c "$(cat)"', user="root")
-    script = f"while sleep 5; do {NUISANCES[name][1]}; done"
+    script = f"ENTRANCE='{entrance(machines)}'; while sleep 5; do {NUISANCES[name][1]}; done"
     subprocess.run(argv, input=script, text=True, capture_output=True, check=False, timeout=60)
 
 

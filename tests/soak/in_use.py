@@ -11,19 +11,23 @@ from pathlib import Path
 
 import yaml
 from labs import FRESH, TOP, play
+from layouts import LAYOUTS
 from saved_lab import SavedLab, fingerprint
 
 SCHEMA = Path(__file__).with_suffix(".sql")
 VARIABLES, MOVE_IN = TOP / "extensions/molecule/vars/in_use.yml", TOP / "extensions/molecule/move_in.yml"
 INVENTORY_FILE = Path("group_vars/all/in_use.json")
-SUBNETS = {"manual": "198.19.64.0/20", "patroni": "198.19.80.0/20", "unrepaired": "198.19.48.0/20"}
+SUBNETS = {
+    "manual": "198.19.64.0/20", "patroni": "198.19.80.0/20", "unrepaired": "198.19.48.0/20",
+    "one": "198.18.112.0/22", "two": "198.18.116.0/22", "three": "198.18.120.0/22",
+}  # fmt: skip
 
 
 class LabInUse(SavedLab):
     """Labs with different names can run at the same time."""
 
     @classmethod
-    def named(cls, own: str, engine: str) -> SavedLab:
+    def named(cls, own: str, engine: str, layout: str) -> SavedLab:
         """:param own: a key of ``SUBNETS``."""
         name = f"soak-{own}"
         folder = TOP / "build" / "soak"
@@ -32,7 +36,7 @@ class LabInUse(SavedLab):
             **FRESH, **yaml.safe_load(VARIABLES.read_text(encoding="utf-8")), "lab_name": name,
             "lab_subnet": SUBNETS[own], "lab_directory": str(folder / name), "resilience_ha_engine": engine,
             "resilience_evidence_directory": str(folder / f"evidence-{own}"),
-            "schema": hashlib.sha256(SCHEMA.read_bytes()).hexdigest(),
+            "schema": hashlib.sha256(SCHEMA.read_bytes()).hexdigest(), **LAYOUTS[layout].lab_variables(),
         })  # fmt: skip
 
     def build(self) -> None:

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The record of all rounds, and the figures that follow from it.
 
-A row has: engine, seed, round, product (see :func:`product`), steps, counted (those that had an effect), passed
-(runs, by playbook), minutes (of its run's rounds so far), findings. A round without a repair also has old_fault, and
-whether that fault was shown. Steps that a person has chosen have no seed.
+A row has: engine, layout, seed, round, product (see :func:`product`), steps, counted (those that had an effect),
+passed (runs, by playbook), minutes (of its run's rounds so far), findings. A round without a repair also has old_fault,
+and whether that fault was shown. Steps that a person has chosen have no seed.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ ENGINES = ("manual", "patroni")
 OLD_FAULT_MINUTES = 30
 BROKEN_LAB = "broken lab"
 #: What plays and judges a round.
-SOAK = ("changes", "clients", "histories", "judge", "machines", "on_call", "soaking", "teller")
+SOAK = ("changes", "clients", "histories", "judge", "layouts", "machines", "on_call", "soaking", "teller")
 Row = dict[str, t.Any]
 
 
@@ -33,7 +33,7 @@ def product() -> str:
 
 
 def rows(file: Path = FILE) -> list[Row]:
-    return [json.loads(line) for line in file.read_text(encoding="utf-8").splitlines()]
+    return [{"layout": "six", **json.loads(line)} for line in file.read_text(encoding="utf-8").splitlines()]
 
 
 def add(row: Row) -> None:

@@ -26,6 +26,7 @@ from histories import Step
 from in_use import LabInUse, UnrepairedLab
 from judge import Finding
 from lab_hosts import TOP, Lab, eventually
+from layouts import LAYOUTS
 from machines import Machines
 from saved_lab import HEALTHY_SECONDS, SavedLab, serves
 from soaking import Round, Soak
@@ -34,6 +35,7 @@ from soaking import Round, Soak
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--engine", choices=record.ENGINES, default="manual")
+    parser.add_argument("--layout", choices=LAYOUTS, default="six", help="a small layout has its own engine")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--hours", type=float, default=1.0, help="no round begins after this time of rounds")
     parser.add_argument("--steps", default="", help="play these steps once, and record only a finding")
@@ -44,13 +46,17 @@ def main() -> int:
         steps = histories.parsed(given.steps)
     except ValueError as error:
         parser.error(str(error))
-    kind, own = (UnrepairedLab, "unrepaired") if given.without_repair else (LabInUse, given.engine)
-    saved = kind.named(own, given.engine)
+    layout = LAYOUTS[given.layout]
+    if layout.possible(steps) != steps:
+        parser.error(f"the layout {given.layout} has none of: {', '.join(sorted(layout.lacks))}")
+    site = {"engine": layout.engine or given.engine, "layout": given.layout}
+    own = "unrepaired" if given.without_repair else given.layout if layout.engine else given.engine
+    saved = (UnrepairedLab if given.without_repair else LabInUse).named(own, **site)
     with only_soak_of(own):
         if steps:
-            return int(bool(repeated(saved, given.engine, steps, shorten=given.shorten)))
+            return int(bool(repeated(saved, site, steps, shorten=given.shorten)))
         most = 1 if given.without_repair else math.inf
-        return int(soak_for(given.hours, saved, given.engine, given.seed, most_findings=most) > 0)
+        return int(soak_for(given.hours, saved, site, given.seed, most_findings=most) > 0)
 
 
 @contextlib.contextmanager
@@ -66,11 +72,11 @@ def only_soak_of(own: str) -> t.Iterator[None]:
         yield
 
 
-def repeated(saved: SavedLab, engine: str, steps: list[Step], *, shorten: bool) -> list[Finding]:
+def repeated(saved: SavedLab, site: record.Row, steps: list[Step], *, shorten: bool) -> list[Finding]:
     product, found = record.product(), alone(saved, steps)
     if any(one.kind != record.BROKEN_LAB for one in found) and record.product() == product:
         record.add({
-            "engine": engine, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
+            **site, "seed": None, "product": product, "steps": histories.written(steps), "counted": 0,
             "findings": [one._asdict() for one in found],
         })  # fmt: skip
     if found and shorten:
@@ -79,23 +85,26 @@ def repeated(saved: SavedLab, engine: str, steps: list[Step], *, shorten: bool) 
     return found
 
 
-def soak_for(hours: float, saved: SavedLab, engine: str, seed: int, *, most_findings: float) -> int:
-    """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab."""
+def soak_for(hours: float, saved: SavedLab, site: record.Row, seed: int, *, most_findings: float) -> int:
+    """Returns the number of rounds with a finding. After each of them, the soak goes on with a new lab.
+
+    :param site: ``engine`` and ``layout``.
+    """
     product = record.product()
     minutes, failed = 0.0, 0
-    number = sum((row["engine"], row["seed"]) == (engine, seed) for row in record.rows() if "old_fault" not in row)
+    number = sum((site | {"seed": seed}).items() <= row.items() for row in record.rows() if "old_fault" not in row)
     while minutes < hours * 60 and failed < most_findings:
         with started(saved) as soak:
             found: list[Finding] = []
             while not found and minutes < hours * 60:
                 number += 1
-                steps, begin = histories.drawn(seed, number), time.monotonic()
-                found, done = played(soak, steps, f"{engine}-{seed}-{number}")
+                steps, begin = LAYOUTS[site["layout"]].possible(histories.drawn(seed, number)), time.monotonic()
+                found, done = played(soak, steps, f"{site['layout']}-{site['engine']}-{seed}-{number}")
                 minutes += (time.monotonic() - begin) / 60
                 if record.product() != product:
                     raise SystemExit("The collection or the soak was edited during this round. Next: soak a clone.")
                 record.add({
-                    "engine": engine, "seed": seed, "round": number, "product": product,
+                    **site, "seed": seed, "round": number, "product": product,
                     "steps": histories.written(steps), "minutes": round(minutes, 1),
                     "counted": done.counted, "passed": done.passed, "findings": [one._asdict() for one in found],
                 })  # fmt: skip

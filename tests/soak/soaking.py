@@ -21,6 +21,7 @@ from changes import Changes
 from histories import Step
 from judge import Finding, Reading
 from lab_hosts import eventually
+from layouts import CLIENT
 from machines import Machines
 from on_call import OnCall, Result, name_of
 
@@ -103,7 +104,7 @@ class Soak:
         now = round(time.time(), 3)
         primary, members = self.primary(), self.machines.lab.members
         # Without the members' tellers, the judge could not find a second primary.
-        for host in ("observer", primary):
+        for host in (CLIENT, primary):
             if not eventually(functools.partial(self.tellers.served, host, since=now), seconds=HEALTHY_SECONDS):
                 raise Unhealthy(f"no transfer of the teller on {host} is acknowledged")
         lsn = self.ask(primary, "SELECT pg_current_wal_lsn()")
@@ -363,9 +364,9 @@ def hosts_by_role(machines: Machines, primary: str) -> dict[str, list[str]]:
     lab = machines.lab
     regions = {host: lab.variable(host, "resilience_region") for host in machines.hosts}
     beside = [host for host in regions if regions[host] == regions[primary]]
-    near, far = sorted(set(lab.members) - {primary}, key=lambda member: (member not in beside, member))
+    standbys = sorted(set(lab.members) - {primary}, key=lambda member: (member not in beside, member))
     return {
-        "primary": [primary], "near": [near], "far": [far], "region": beside, "repository": lab.group("repositories"),
-        "store": lab.group("stores"), "observer": lab.group("observers"),
+        "primary": [primary], "near": standbys[:1], "far": standbys[1:], "region": beside,
+        "repository": lab.group("repositories"), "store": lab.group("stores"), "observer": [CLIENT],
         "region b": [host for host in regions if regions[host] == "b"],
     }  # fmt: skip

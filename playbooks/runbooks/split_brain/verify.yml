@@ -2,14 +2,12 @@
 # Check that one member accepts writes, that all others stream, and that the archive has the primary's timeline. Nothing is changed.
 - name: Check the cluster's name and group its hosts
   ansible.builtin.import_playbook: ../../plays/known_cluster.yml
-  vars:
-    needed_functions: [repositories]
 
 - name: Check whether the split brain has ended
   hosts: "resilience_observer_{{ resilience_cluster | default('') }}"
   gather_facts: false
   vars:
-    repository: "{{ resilience_layout.repository_host }}"
+    repository: "{{ resilience_layout.reader }}"
     elsewhere: "{{ archive.timelines | rejectattr('newest', '==', cluster.timeline) }}"
   tasks:
     - name: Read the cluster's state from the observer

@@ -5,7 +5,7 @@
 - name: commits | release_commits | Record on the observers which member commits without a standby
   ansible.builtin.import_tasks: record_protection.yml
   vars:
-    observers: "{{ resilience_layout.observers }}"
+    observers: "{{ resilience_layout.observers + resilience_layout.deputies }}"
 
 - name: commits | release_commits | Let commits go on without a synchronous standby
   fraiseql.resilience.commit_wait:

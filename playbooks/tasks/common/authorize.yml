@@ -11,7 +11,10 @@
 - name: common | authorize | Choose an observer that answers
   ansible.builtin.include_tasks: choose_observer.yml
   # An operation within another one keeps its observer. So does the playbook site, which includes this file on a host.
-  when: confirmed.layout.observers | length > 1 and 'resilience_observer_' ~ resilience_cluster not in groups and inventory_hostname == 'localhost'
+  when:
+    - (confirmed.layout.observers + confirmed.layout.deputies) | length > 1
+    - inventory_hostname == 'localhost'
+    - ('resilience_observer_' ~ resilience_cluster) not in groups
 
 # Check approvals before evidence is created, because a request that waits for its approvers should leave no evidence.
 - name: common | authorize | Check that the operation has all required approvals
@@ -19,7 +22,7 @@
     operation: "{{ operation }}"
     runbook: "{{ runbook | default(omit) }}"
     cluster: "{{ resilience_cluster }}"
-    spent_elsewhere: "{{ observers_asked.results | default([]) | map(attribute='stdout_lines', default=[]) | flatten }}"
+    spent_elsewhere: "{{ observer_answers | default([]) | map(attribute='stdout_lines', default=[]) | flatten }}"
   register: approval_given
   # The observer knows which approvals are spent. Without an approval, no host is asked.
   delegate_to: "{{ confirmed.observer if hostvars[confirmed.observer].resilience_approval | default('') else omit }}"

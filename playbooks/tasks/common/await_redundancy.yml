@@ -27,7 +27,7 @@
 - name: common | await_redundancy | Protect commits again if a recovery let them go on without a standby
   ansible.builtin.include_tasks: ../commits/protect_commits.yml
   vars:
-    observers: "{{ resilience_layout.observers }}"
+    observers: "{{ resilience_layout.observers + resilience_layout.deputies }}"
     tolerated: *tolerated
   when: cluster.engine == 'manual' and cluster.primary is not none
 

@@ -1,35 +1,25 @@
 ---
-# Included on localhost if the cluster has several observers. Needs: confirmed. Registers: confirmed, with an observer that answers;
-# observers_asked, which also has the approvals that were spent on each.
-- name: common | choose_observer | Ask the observers, or report which one hangs
-  any_errors_fatal: false
-  block:
-    - name: common | choose_observer | Ask each observer whether it can run the operation
-      fraiseql.resilience.shell_info:
-        cmd: |
-          find {{ spent | quote }} -type f -mtime -30 -printf '%f\n' 2>/dev/null
-          test ! -e /etc/fraiseql-resilience/observer.json || echo observer
-          test ! -e /var/lib/fraiseql-resilience/incomplete || echo incomplete
-          test -e /etc/fraiseql-resilience/member.json || exit 0
-          runuser --user=postgres -- timeout 3 psql -XAtqw --dbname='dbname=postgres options=-csearch_path=pg_catalog' \
-            --port={{ confirmed.layout.hosts[item].settings.resilience_postgresql_port }} \
-            --command="SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END" || true
-      vars:
-        spent: "{{ hostvars[item].resilience_approval_spent_directory | default('/var/lib/fraiseql-resilience-approvals', true) }}"
-      delegate_to: "{{ item }}"
-      loop: "{{ confirmed.layout.observers }}"
-      # A frozen host accepts the connection, and never answers.
-      timeout: 20
-      ignore_unreachable: true
-      register: observers_asked
-  rescue:
-    - name: common | choose_observer | Report which observers cannot be used
-      ansible.builtin.debug:
-        msg: "{{ observers_asked.results | rejectattr('stdout_lines', 'defined') | map(attribute='item') }}"
+# Included on localhost if several hosts can run an operation. Needs: confirmed. Registers: confirmed, with an observer that answers.
+# Sets: observer_answers, which also has the approvals that were spent on each host.
+- name: common | choose_observer | Ask the observers
+  ansible.builtin.include_tasks: ask_observers.yml
+  vars:
+    observers: "{{ confirmed.layout.observers }}"
+    earlier_answers: []
+
+# Not always, because a lost primary would delay each failover.
+- name: common | choose_observer | Ask the deputies if the observer cannot act, or if they may know an approval
+  ansible.builtin.include_tasks: ask_observers.yml
+  vars:
+    observers: "{{ confirmed.layout.deputies }}"
+    earlier_answers: "{{ observer_answers }}"
+  when:
+    - confirmed.layout.deputies | length > 0
+    - resilience_approval | default('', true) | length > 0 or 'observer' not in observer_answers[0].stdout_lines | default([])
 
 - name: common | choose_observer | Choose the observer of the operation
   fraiseql.resilience.confirmation:
     cluster: "{{ resilience_cluster }}"
     confirmation: "{{ resilience_cluster }}"
-    answers: "{{ observers_asked.results }}"
+    answers: "{{ observer_answers }}"
   register: confirmed

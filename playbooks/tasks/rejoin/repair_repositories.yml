@@ -1,28 +1,30 @@
 ---
 # Included on the observer after a rejoin. Needs: cluster, history_unasked. Registers: repositories, cluster, repaired.
-- name: rejoin | repair_repositories | Copy missing WAL to an object store that a restore has left out
+- name: rejoin | repair_repositories | Copy missing WAL to the stores that a recovery has left out
   fraiseql.resilience.pgbackrest_repository:
     stanza: "{{ resilience_layout.stanza }}"
-    repo: 2
+    repo: "{{ item.1 }}"
     state: present
-    refill_from: 1
+    refill_from: "{{ resilience_layout.repos }}"
     timeout: 30
-  delegate_to: "{{ item | default(inventory_hostname) }}"
-  loop: &running >-
-    {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
-       | map(attribute='name') | list) }}
-  when: 2 in resilience_layout.repos
+  delegate_to: "{{ item.0 | default(inventory_hostname) }}"
+  loop: "{{ running | product(resilience_layout.repos[1:]) }}"
+  vars: &running
+    running: >-
+      {{ [cluster.primary] + (cluster.members | selectattr('standing', '==', 'standby') | selectattr('ssh_answers')
+         | map(attribute='name') | list) }}
 
 - name: rejoin | repair_repositories | Copy missing WAL to the returned repository
   fraiseql.resilience.pgbackrest_repository:
     stanza: "{{ resilience_layout.stanza }}"
     repo: 1
     state: present
-    refill_from: "{{ 2 if 2 in resilience_layout.repos else omit }}"
+    refill_from: "{{ resilience_layout.repos }}"
   # Run this on all members, because an earlier run may have changed another member than today's primary. Ansible evaluates this host even
   # if it skips the task.
   delegate_to: "{{ item | default(inventory_hostname) }}"
-  loop: *running
+  loop: "{{ running }}"
+  vars: *running
   register: repositories
 
 - name: rejoin | repair_repositories | Check whether pg_receivewal streams

@@ -1,6 +1,6 @@
 ---
 # Included on the observer. The control node checks the cluster's last S3 bucket. May have: audit_window, the result of
-# recovery_window. Sets: audited. Registers: audit.
+# recovery_window; audit_segment, the segment that the primary writes. Sets: audited. Registers: audit.
 - name: repository_audit | audit_bucket | Choose the bucket
   ansible.builtin.set_fact:
     audited: "{{ resilience_layout.repositories | selectattr('type', '==', 's3') | last | default({}) }}"
@@ -27,6 +27,7 @@
     writer_secret: "{{ writer.secret }}"
     retention_days: "{{ resilience_layout.objectives.retention_days }}"
     backup_age_days: "{{ resilience_repository_backup_age_days | default(omit) }}"
+    primary_segment: "{{ audit_segment | default(omit) }}"
     window: "{{ audit_window if (audit_window | default({})).windows is defined else omit }}"
   delegate_to: localhost
   vars:

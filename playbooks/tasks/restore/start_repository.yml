@@ -12,6 +12,6 @@
     repo: 1
     state: present
     refill: "{{ item == restore.member }}"
-    refill_from: 2
+    refill_from: "{{ resilience_layout.repos }}"
   delegate_to: "{{ item }}"
   loop: "{{ ([restore.member] + restore.members) | unique }}"

@@ -16,13 +16,13 @@
   fraiseql.resilience.files:
     files:
       - {dest: "{{ __resilience_layout_file }}", content: "{{ __resilience_shape | to_json }}\n"}
-  when: inventory_hostname in resilience_layout.observers
+  when: inventory_hostname in resilience_layout.observers + resilience_layout.deputies
 
 - name: site | record_setup | Protect commits again if a recovery let them go on without a standby
   ansible.builtin.include_tasks: ../commits/update_protection.yml
   vars:
     observers: ["{{ inventory_hostname }}"]
-  when: inventory_hostname in resilience_layout.observers and not ansible_check_mode and resilience_layout.engine == 'manual'
+  when: inventory_hostname in resilience_layout.observers + resilience_layout.deputies and not ansible_check_mode and resilience_layout.engine == 'manual'
 
 # A role has not done all its work if a host or a task was left out.
 - name: site | record_setup | Record what the roles have set up

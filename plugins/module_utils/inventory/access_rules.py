@@ -54,7 +54,7 @@ def sources(layout: Layout, member: Host, users: Mapping[str, Sequence[Account]]
             "clients": [probe, *(user["name"] for user in users[name])] if name in users else [],
             "rewinds": name in layout["members"],
             "replicates": name in layout["members"] or name in receiving,
-            "looks": name in layout["observers"] or name in layout["backup_hosts"],
+            "looks": name in (*layout["observers"], *layout["deputies"], *layout["backup_hosts"]),
         }
         for name, host in sorted(layout["hosts"].items())
         if name != member["name"] or name in users

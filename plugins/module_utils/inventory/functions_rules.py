@@ -50,6 +50,16 @@ def by_function(called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> 
     }
 
 
+def deputies(hosts: t.Mapping[str, t.Sequence[str]]) -> list[str]:
+    """The members that stand in for a single observer. If clients are lost with it, no operation could pass anyway.
+
+    :param hosts: the result of :func:`by_function`.
+    """
+    if len(hosts["observers"]) > 1 or {*hosts["gateways"]} == {*hosts["observers"]}:
+        return []
+    return [member for member in hosts["members"] if member not in hosts["observers"]]
+
+
 def _listed(called: t.Mapping[str, t.Mapping[str, str]], groups: Groups) -> dict[str, list[str]]:
     return {
         function: [
@@ -79,16 +89,16 @@ def is_cluster(
 
 
 def first_to_observe(answers: t.Mapping[str, t.Collection[str] | None]) -> str:
-    """The observer that an operation runs on. A failover may switch the primary's host off, so a standby is better.
+    """The observer that an operation runs on. A failover may switch the primary's host off, so any other is better.
 
-    :param answers: by observer, which of the words ``observer``, ``incomplete``, ``primary`` and ``standby`` describe
-        it; None if it did not answer.
+    :param answers: by observer, which of the words ``observer``, ``incomplete``, ``member``, ``primary`` and
+        ``standby`` describe it; None if it did not answer.
     """
 
     def rank(host: str) -> tuple[bool, ...]:
         said = answers[host] or ()
         is_set_up = "observer" in said and "incomplete" not in said
-        return answers[host] is not None, is_set_up, "standby" in said, "primary" in said
+        return answers[host] is not None, is_set_up, "member" not in said, "standby" in said, "primary" in said
 
     return max(answers, key=rank)
 

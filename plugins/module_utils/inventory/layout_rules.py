@@ -46,7 +46,7 @@ ROLES: t.Final = {
     "replication": ("members",),
     "patroni": ("members",),
     "gateway": ("gateways",),
-    "observer": ("observers",),
+    "observer": ("observers", "deputies"),
     "backup": ("backups",),
     "health": ("members", "gateways", "observers", "applications"),
     "verification": ("members", "repositories"),
@@ -160,6 +160,8 @@ class Layout(t.TypedDict):
     members: list[str]
     gateways: list[str]
     observers: list[str]
+    #: The members that run an operation while the only observer does not answer.
+    deputies: list[str]
     applications: list[str]
     etcd: list[str]
     repository_hosts: list[str]
@@ -225,6 +227,7 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         "members": having["members"],
         "gateways": sorted(having["gateways"]),
         "observers": having["observers"],
+        "deputies": functions_rules.deputies(having),
         "applications": having["applications"],
         "etcd": having["etcd"],
         "repository_hosts": having["repositories"],
@@ -334,7 +337,8 @@ def _host(name: str, functions: list[str], layout: Layout, variables: Variables)
     turn = login_role("", settings["resilience_password_generation"])
     users = {use: settings[f"resilience_{use}_user"] for use in ("replication", "monitor", "probe")}
     version = own("resilience_postgresql_version")
-    work = [*functions, *[functions_rules.BACKUPS] * (name in layout["backup_hosts"])]
+    duties = {functions_rules.BACKUPS: layout["backup_hosts"], "deputies": layout["deputies"]}
+    work = [*functions, *(duty for duty, hosts in duties.items() if name in hosts)]
     return {
         "name": name,
         "address": address,

@@ -130,12 +130,10 @@ def _pgbackrest(layout: Layout, host: Host) -> Iterator[str]:
             f" {_listed(layout, 'repositories')}"
         )
     if len(layout["repos"]) > store_rules.MOST:
-        yield f"The cluster has {len(layout['repos'])} repositories. Possible: one or two, with the repository host"
-    for name in sorted({*layout["repository_hosts"]} & {*layout["members"]}):
-        yield (
-            f"The repository host {name} must not be a member. Without a repository host, members write to the stores"
-            " in pgbackrest_repositories, which can also be a mounted directory"
-        )
+        yield f"The cluster has {len(layout['repos'])} repositories. Possible: up to {store_rules.MOST}"
+    # It would confirm the commits of its own host, and be lost with them.
+    for name in sorted({one["host"] for one in layout["receivers"]} & {*layout["members"]}):
+        yield f"pg_receivewal must not run on the member {name}. Set pgbackrest_receiver_enabled to false"
     for store in layout["repositories"][len(layout["repository_hosts"][:1]) :]:
         yield from store_rules.problems(store)
 

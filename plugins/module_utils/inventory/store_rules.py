@@ -14,8 +14,8 @@ from collections.abc import Iterator, Mapping
 Store = Mapping[str, t.Any]
 #: The description of a cluster only says whether these fields are given.
 SECRETS: t.Final = ("key", "secret")
-#: The last digit of a repository's number is its place, and schedules, alerts and recoveries know two places.
-MOST: t.Final = 2
+#: The default schedules and alerts know this many repositories.
+MOST: t.Final = 4
 
 
 class Type(t.NamedTuple):

@@ -6,10 +6,10 @@
 pgBackRest cannot encrypt an existing repository with a new key, so each key has its own repositories:
 
     directories     <path> for generation 1, <path>/key-<n> for each later generation n
-    repositories    1 and 2 for the serving generation, 10n + 1 and 10n + 2 for each other generation n;
+    repositories    1, 2 and so on for the serving generation, 10n + 1, 10n + 2 and so on for each other generation n;
                     n counts from 1 to 25 and starts again, because pgBackRest allows 256 repositories
 
-The last digit of the number is the place of a repository: 1 is the repository host, 2 is the object store.
+The last digit of the number is the place of a repository in the cluster's list.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ TENS = 10
 
 @dataclass(frozen=True)
 class Generation:
-    """One key and its two repositories: on the repository host and in the object store.
+    """One key and its repositories, one in each place.
 
     ``suffix`` is added to the repository path. ``written``: pgBackRest writes WAL and backups there, else it only
     reads.
@@ -34,7 +34,7 @@ class Generation:
 
     generation: int
     passphrase: str
-    repos: tuple[int, int]
+    repos: tuple[int, ...]
     suffix: str
     written: bool
 
@@ -48,14 +48,13 @@ def serves(repo: int) -> bool:
 
 
 def place(repo: int) -> int:
-    """Return the place of a repository in any generation: 1 for the repository host, 2 for the object store."""
+    """Return the place of a repository in any generation."""
     return repo % TENS
 
 
-def numbers(generation: int) -> tuple[int, int]:
-    """Return the repository numbers of a generation that does not serve."""
-    begin = TENS * ((generation - 1) % SLOTS + 1)
-    return begin + 1, begin + 2
+def offset(generation: int) -> int:
+    """Return what a generation that does not serve adds to the places."""
+    return TENS * ((generation - 1) % SLOTS + 1)
 
 
 def suffix(generation: int) -> str:
@@ -67,13 +66,16 @@ def suffix(generation: int) -> str:
     return "" if generation == 1 else f"/key-{generation}"
 
 
-def generations(current: t.Any, passphrase: str, old: t.Mapping[t.Any, str], serving: t.Any = None) -> list[Generation]:
+def generations(
+    current: t.Any, passphrase: str, old: t.Mapping[t.Any, str], serving: t.Any, places: t.Sequence[int]
+) -> list[Generation]:
     """Return all generations: the serving one first, then the others, newest first.
 
     :param current: generation number of ``passphrase``.
     :param old: passphrases of earlier generations, by generation number.
     :param serving: the serving generation, by default ``current``. During a rotation it is the previous generation, and
         pgBackRest writes to both.
+    :param places: the numbers of the cluster's repositories.
     :raises InputError: the numbers or passphrases are invalid. The error contains no passphrase.
     """
     newest = _number(current, "resilience_cipher_generation")
@@ -85,7 +87,7 @@ def generations(current: t.Any, passphrase: str, old: t.Mapping[t.Any, str], ser
         Generation(
             generation=number,
             passphrase=key,
-            repos=(1, 2) if number == now else numbers(number),
+            repos=tuple(one if number == now else one + offset(number) for one in places),
             suffix=suffix(number),
             written=number in (now, newest),
         )
@@ -120,9 +122,9 @@ def _demand_sound(newest: int, passphrase: str, old: t.Mapping[int, str], servin
             next_step="remove pgbackrest_serving_generation from the inventory. The playbook rotate_repository_key sets"
             " it during a rotation",
         )
-    slots = [numbers(number) for number in {*old, newest}]
+    slots = [offset(number) for number in {*old, newest}]
     if len(set(slots)) < len(slots):
-        oldest = min(number for number in old if slots.count(numbers(number)) > 1)
+        oldest = min(number for number in old if slots.count(offset(number)) > 1)
         raise InputError(
             f"the numbers of the key generations differ by {SLOTS} or more",
             given=f"generations {', '.join(map(str, sorted({*old, newest})))}",

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Judge whether the second repository is as new and as complete as the first one. Pure."""
+"""Judge whether a repository is as new and as complete as the first one, and that one as the primary. Pure."""
 
 from __future__ import annotations
 
@@ -27,6 +27,8 @@ class Demand:
     repo: int = 2
     backup_age_days: float = 8.0
     wal_age_seconds: float = 300.0
+    #: The segment that the primary was writing before the repositories were read.
+    primary_segment: str = ""
 
 
 def compared(demand: Demand, window: Facts | None, now: float) -> list[Check]:
@@ -37,8 +39,7 @@ def compared(demand: Demand, window: Facts | None, now: float) -> list[Check]:
     return [
         Check(names[0], *_whole(demand, window)),
         Check(names[1], *_newest_backup(demand, window, now)),
-        # Repository 1 would be compared with itself.
-        *([Check(names[2], *_newest_wal(demand, window, now))] if demand.repo != 1 else []),
+        Check(names[2], *_newest_wal(demand, window, now)),
     ]
 
 
@@ -80,6 +81,8 @@ def _newest_wal(demand: Demand, window: Facts, now: float) -> tuple[Verdict, str
     if mine is None:
         return Verdict.FAILED, f"repository {demand.repo} has no WAL"
     own = f"repository {demand.repo} has WAL up to {mine['last_segment']}"
+    if demand.repo == 1:
+        return _beside_primary(demand, mine, now)
     if first is None:
         return Verdict.UNKNOWN, f"{own}; repository 1 reported no WAL to compare"
     if mine["last_segment"] >= first["last_segment"]:
@@ -91,6 +94,17 @@ def _newest_wal(demand: Demand, window: Facts, now: float) -> tuple[Verdict, str
         f" {demand.wal_age_seconds:g} s"
     )
     late = seconds > demand.wal_age_seconds or behind > SEGMENTS_ON_THEIR_WAY
+    return (Verdict.FAILED if late else Verdict.PASSED), said
+
+
+def _beside_primary(demand: Demand, end: Facts, now: float) -> tuple[Verdict, str]:
+    own = f"repository 1 has WAL up to {end['last_segment']}"
+    if not demand.primary_segment:
+        return Verdict.UNKNOWN, f"{own}; no primary has reported its WAL"
+    waiting = segment_number(demand.primary_segment) - segment_number(end["last_segment"]) - 1
+    seconds = now - _moment(end["last_time"])
+    late = waiting > SEGMENTS_ON_THEIR_WAY or (waiting > 0 and seconds > demand.wal_age_seconds)
+    said = f"{own}, since {seconds:.0f} s; the primary writes {demand.primary_segment}"
     return (Verdict.FAILED if late else Verdict.PASSED), said
 
 

@@ -5,6 +5,8 @@ backup_schedule:
   - {repo: 1, type: full, calendar: "*-*-* 01:30:00 UTC"}
   - {repo: 1, type: incr, calendar: "*-*-* *:05:00 UTC"}
   - {repo: 2, type: full, calendar: "Sun *-*-* 03:30:00 UTC"}
+  - {repo: 3, type: full, calendar: "Tue *-*-* 03:30:00 UTC"}
+  - {repo: 4, type: full, calendar: "Thu *-*-* 03:30:00 UTC"}
 # Random delay of each backup in seconds, at most.
 backup_random_delay: 300
 # Seconds that a backup waits while another one runs. After that, its verdict is unknown.

@@ -37,6 +37,8 @@ argument_specs:
           - {repo: 1, type: full, calendar: "*-*-* 01:30:00 UTC"}
           - {repo: 1, type: incr, calendar: "*-*-* *:05:00 UTC"}
           - {repo: 2, type: full, calendar: "Sun *-*-* 03:30:00 UTC"}
+          - {repo: 3, type: full, calendar: "Tue *-*-* 03:30:00 UTC"}
+          - {repo: 4, type: full, calendar: "Thu *-*-* 03:30:00 UTC"}
       backup_random_delay:
         description: Random delay of each backup in seconds, at most.
         type: int

@@ -137,7 +137,7 @@ __resilience_shape:
   hosts: "{{ resilience_layout.hosts | difference(resilience_layout.members) | sort }}"
   gateways: "{{ resilience_layout.gateways + [resilience_layout.virtual_address] | select | list }}"
   hosts with issued certificates: "{{ resilience_layout.hosts.values() | selectattr('issued') | map(attribute='name') | sort }}"
-  repository 2: "{{ 2 in resilience_layout.repos }}"
+  repositories: "{{ resilience_layout.repos }}"
   pgbackrest_receiver_enabled: "{{ resilience_layout.receivers | length > 0 }}"
   postgresql_application_roles: "{{ hostvars[resilience_layout.members | min].postgresql_application_roles | default([]) | map(attribute='name') | sort }}"
   health_port: "{{ __resilience_health_port }}"

@@ -13,11 +13,11 @@ monitoring_people_ca: ""
 # Days for which Prometheus keeps its data.
 monitoring_retention_days: 40
 # Maximum age in seconds of the last good backup, by repository number.
-monitoring_backup_age_seconds: {"1": 10800, "2": 691200}
+monitoring_backup_age_seconds: {"1": 10800, "2": 691200, "3": 691200, "4": 691200}
 # Maximum age in seconds of the last good full backup, by repository number.
-monitoring_full_backup_age_seconds: {"1": 108000, "2": 691200}
+monitoring_full_backup_age_seconds: {"1": 108000, "2": 691200, "3": 691200, "4": 691200}
 # Maximum age in seconds of the last successful restore test, by repository number.
-monitoring_verification_age_seconds: {"1": 129600, "2": 777600}
+monitoring_verification_age_seconds: {"1": 129600, "2": 777600, "3": 777600, "4": 777600}
 # TCP port of Prometheus on observers.
 monitoring_prometheus_port: 9090
 # TCP port of Alertmanager on observers.

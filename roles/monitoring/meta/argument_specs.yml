@@ -110,15 +110,15 @@ argument_specs:
       monitoring_backup_age_seconds:
         description: Maximum age in seconds of the last good backup, by repository number.
         type: dict
-        default: {"1": 10800, "2": 691200}
+        default: {"1": 10800, "2": 691200, "3": 691200, "4": 691200}
       monitoring_full_backup_age_seconds:
         description: Maximum age in seconds of the last good full backup, by repository number.
         type: dict
-        default: {"1": 108000, "2": 691200}
+        default: {"1": 108000, "2": 691200, "3": 691200, "4": 691200}
       monitoring_verification_age_seconds:
         description: Maximum age in seconds of the last successful restore test, by repository number.
         type: dict
-        default: {"1": 129600, "2": 777600}
+        default: {"1": 129600, "2": 777600, "3": 777600, "4": 777600}
       monitoring_prometheus_port:
         description: TCP port of Prometheus on observers.
         type: int

@@ -53,7 +53,7 @@
     file: configure_expiry.yml
     apply:
       tags: [pgbackrest_configure]
-  when: __pgbackrest_is_repository | bool
+  when: __pgbackrest_backs_up | bool
 
 - name: configure | Write the systemd unit of the pgBackRest server
   fraiseql.resilience.files:
@@ -65,7 +65,7 @@
   fraiseql.resilience.files:
     files:
       - {dest: "{{ __pgbackrest_library }}/restore_wal.py", copy: restore_wal.py, mode: "0755"}
-  when: not __pgbackrest_is_repository | bool
+  when: __pgbackrest_is_member | bool
 
 - name: configure | Write the list of repositories on hosts that take backups
   fraiseql.resilience.files:

@@ -1,5 +1,5 @@
 ---
-# Runs on the primary. A repository that was created again lacks the history of the current timeline. The other repository has it.
+# Runs on the primary. A repository that was created again lacks the history of the current timeline. Another repository has it.
 - name: histories | Find missing timeline history files
   fraiseql.resilience.recovery_window_info:
     stanza: "{{ resilience_stanza }}"
@@ -14,7 +14,7 @@
     repo: "{{ item }}"
     state: present
     refill: true
-    refill_from: "{{ resilience_layout.repos | difference([item]) | first }}"
+    refill_from: "{{ resilience_layout.repos }}"
     user: "{{ pgbackrest_user }}"
   loop: "{{ resilience_layout.repos }}"
   loop_control:

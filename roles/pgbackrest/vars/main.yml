@@ -1,5 +1,6 @@
 ---
 __pgbackrest_is_repository: "{{ 'repositories' in resilience_host.functions }}"
+__pgbackrest_is_member: "{{ 'members' in resilience_host.functions }}"
 __pgbackrest_backs_up: "{{ inventory_hostname in resilience_layout.backup_hosts }}"
 # Members and a repository host reach each other through pgBackRest's TLS servers. A store needs none.
 __pgbackrest_serves: "{{ resilience_layout.repository_host | length > 0 }}"
@@ -15,15 +16,13 @@ __pgbackrest_version: >-
 # Generations of the key, with their passphrases. The one in use comes first.
 __pgbackrest_generations: >-
   {{ resilience_cipher_passphrase | fraiseql.resilience.key_generations(generation=resilience_cipher_generation,
-     old=resilience_cipher_passphrases_old, serving=pgbackrest_serving_generation) }}
+     old=resilience_cipher_passphrases_old, serving=pgbackrest_serving_generation, places=resilience_layout.repos) }}
 __pgbackrest_serving_path: "{{ pgbackrest_repo1_path }}{{ __pgbackrest_generations[0].suffix }}"
-# Commands that may use repositories of earlier keys, on all hosts and only on the repository host.
+# Commands that may use repositories of earlier keys, on all hosts and only on those that take backups.
 __pgbackrest_reading: [archive-get, info, repo-get, repo-ls, restore, verify]
 __pgbackrest_removing: [expire, stanza-delete]
 # Repositories of earlier keys, in which backups still expire.
-__pgbackrest_expiring: >-
-  {{ __pgbackrest_generations | rejectattr('written') | map(attribute='repos')
-     | map('list' if 2 in resilience_layout.repos else 'first') | flatten }}
+__pgbackrest_expiring: "{{ __pgbackrest_generations | rejectattr('written') | map(attribute='repos') | flatten }}"
 # The generation in use on this host, or 0 if pgBackRest is not configured yet.
 __pgbackrest_served: "{{ __pgbackrest_told.stdout | default('', true) | int }}"
 __pgbackrest_switch: "{{ __pgbackrest_served | int not in [0, pgbackrest_serving_generation | int] }}"
@@ -44,7 +43,8 @@ __pgbackrest_directories: >-
   {%- set own = ([pgbackrest_log_path]
         + ((__pgbackrest_generations | map(attribute='suffix') | map('regex_replace', '^', pgbackrest_repo1_path) | sort
             + ([__pgbackrest_received, pgbackrest_receiver_directory] if __pgbackrest_receives | bool else []))
-           if __pgbackrest_is_repository | bool else [pgbackrest_spool_path, __pgbackrest_received])) -%}
+           if __pgbackrest_is_repository | bool else [])
+        + ([pgbackrest_spool_path, __pgbackrest_received] if __pgbackrest_is_member | bool else [])) -%}
   {%- set open = [('/etc/fraiseql-resilience', 'root'), ('/var/lib/fraiseql-resilience', pgbackrest_user), (__pgbackrest_library, 'root')]
         if __pgbackrest_is_repository | bool else [] -%}
   {%- set found = [] -%}

@@ -6,6 +6,8 @@ verification_schedules:
   - {level: standard, repo: 1, calendar: "*-*-* 03:30:00 UTC"}
   - {level: full, repo: 1, calendar: "Sun *-*-* 05:00:00 UTC"}
   - {level: standard, repo: 2, calendar: "Sat *-*-* 05:00:00 UTC"}
+  - {level: standard, repo: 3, calendar: "Mon *-*-* 05:00:00 UTC"}
+  - {level: standard, repo: 4, calendar: "Wed *-*-* 05:00:00 UTC"}
 # When members take a manifest of their content, as systemd's OnCalendar. Choose a time before the verifications.
 verification_manifest_calendar: "*-*-* 02:30:00 UTC"
 # Random delay in seconds, at most.

@@ -12,7 +12,7 @@ argument_specs:
     options:
       verification_schedules:
         description:
-          - When the repository host verifies backups.
+          - When backups are verified.
           - Entries of a repository that the cluster does not have are ignored.
         type: list
         elements: dict
@@ -21,6 +21,8 @@ argument_specs:
           - {level: standard, repo: 1, calendar: "*-*-* 03:30:00 UTC"}
           - {level: full, repo: 1, calendar: "Sun *-*-* 05:00:00 UTC"}
           - {level: standard, repo: 2, calendar: "Sat *-*-* 05:00:00 UTC"}
+          - {level: standard, repo: 3, calendar: "Mon *-*-* 05:00:00 UTC"}
+          - {level: standard, repo: 4, calendar: "Wed *-*-* 05:00:00 UTC"}
         options:
           level:
             description: Level of the verification. docs/verification.md explains the levels.

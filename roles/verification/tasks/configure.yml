@@ -11,4 +11,4 @@
     file: configure_member.yml
     apply:
       tags: [verification_configure]
-  when: not __verification_is_repository | bool
+  when: __verification_is_member | bool

@@ -1,6 +1,6 @@
 ---
 __verification_library: /usr/local/lib/fraiseql-resilience
-__verification_is_repository: "{{ 'repositories' in resilience_host.functions }}"
+__verification_is_member: "{{ 'members' in resilience_host.functions }}"
 __verification_restores: "{{ inventory_hostname in resilience_layout.backup_hosts }}"
 # With these, a member finds out whether another one runs the restore tests.
 __verification_turns:
@@ -12,7 +12,7 @@ __verification_turns:
   monitor_user: "{{ resilience_host.logins.monitor }}"
   pgpass: "/etc/fraiseql-resilience/monitor{{ resilience_host.turn }}.pgpass"
   ca: "{{ resilience_host.tls.ca }}"
-__verification_user: "{{ resilience_host.settings.pgbackrest_user if __verification_is_repository | bool else 'postgres' }}"
+__verification_user: "{{ 'postgres' if __verification_is_member | bool else resilience_host.settings.pgbackrest_user }}"
 # The repository's number may be text, before ansible-core 2.19 or from a survey.
 __verification_wanted: >-
   {%- set found = [] -%}
@@ -24,7 +24,7 @@ __verification_units: >-
   {{ __verification_wanted | map(attribute='level') | zip(__verification_wanted | map(attribute='repo'))
      | map('join', '-') | map('regex_replace', '^(.*)$', 'resilience-verify@\1.timer') }}
 __verification_timers: >-
-  {{ (__verification_units if __verification_restores | bool else []) + ([] if __verification_is_repository | bool else ['resilience-content.timer']) }}
+  {{ (__verification_units if __verification_restores | bool else []) + (['resilience-content.timer'] if __verification_is_member | bool else []) }}
 __verification_timer_files: >-
   {%- set files = [] -%}
   {%- for schedule in __verification_wanted -%}

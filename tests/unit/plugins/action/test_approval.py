@@ -74,7 +74,8 @@ class Office:
 
     def decide(self, operation: str = "failover", **given: t.Any) -> dict[str, t.Any]:
         """Return the result of the action without running Ansible."""
-        arguments = {**dict.fromkeys(approval.ARGUMENTS), "operation": operation, "cluster": "lab"}
+        arguments = {name: option.get("default") for name, option in approval.ARGUMENTS.items()}
+        arguments |= {"operation": operation, "cluster": "lab"}
         task = types.SimpleNamespace(async_val=0, check_mode=False)
         templar = types.SimpleNamespace(template=lambda value: value)
         nothing: t.Any = None
