@@ -12,18 +12,21 @@ security_fixes:
   - patroni - a change through the REST API also needs a password, which only root and postgres can read.
 minor_changes:
   - adoption_undo, backup_report, continuity, failback, repository_audit, repository_restore - need no repository host.
+  - rotate_repository_key, retire_repository_key - need no repository host.
+  - pgbackrest - a cluster can have four repositories, and its repository host can be a member.
   - site - tries new stores, mail servers, ports, disks and certificates before the first change, and names all problems together.
   - gateway - ``gateway_session_databases`` chooses session pooling, and ``gateway_virtual_address`` shares one address with keepalived.
   - etcd - ``site`` and ``rejoin`` put a new host in the place of a lost one.
   - cluster - ``resilience_postgresql_org_packages`` adds the packages of postgresql.org. It is not yet tested.
   - tls - with ``resilience_tls_ca_key``, hosts make their own keys, and ``site`` issues and renews their certificates.
   - site - ends with what the layout survives, what it does not, and which addition helps most.
-  - operations - with several observers, an operation runs on one that answers.
+  - operations - with several observers, an operation runs on one that answers. Members stand in for a single observer.
   - monitoring - is set up if ``monitoring_receivers`` is set. A missing ``monitoring_watchdog_url`` is a warning of ``status``.
   - verify - missing data checksums, and tables in use on a single member, are named limits. They no longer make the verdict unknown.
   - site - accepts Ubuntu 24.04, which is not yet tested, and refuses systems other than that and Debian 12 and 13 before the first change.
   - monitoring - a receiver without ``severities`` gets all alerts. A receiver of mail needs only ``to`` if the observer has a relay.
 bugfixes:
+  - gateway - a new member no longer restarts HAProxy, which closed all sessions.
   - monitoring - mail reaches a relay without TLS, on the loopback address or with ``require_tls`` set to false.
   - monitoring - the role asks the PostgreSQL exporter for its collectors. Versions 0.12 to 0.15 do not know some that the role named.
   - gateway - PgBouncer 1.21 to 1.23 keep the statements that drivers prepare.

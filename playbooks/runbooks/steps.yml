@@ -157,7 +157,7 @@ steps:
     phase: aftercare
     seconds: 3600
     destructive: none
-    task: {module: pgbackrest_repository, host: members, variables: {stanza: $STANZA, repo: 1, state: present, refill_from: 2}}
+    task: {module: pgbackrest_repository, host: members, variables: {stanza: $STANZA, repo: 1, state: present, refill_from: [2]}}
     command:
       - host: $PRIMARY
         run: |

@@ -118,7 +118,7 @@ def test_a_member_is_the_repository_host_and_the_only_observer_is_lost(built: Pa
         site.succeed("status")
 
 
-def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path, record_property: Record) -> None:
+def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path) -> None:
     near, far = (*HOSTS[:2], HELPERS[0]), HOSTS[2]
     with rented(named("growing"), built, *near, far) as site:
         site.init(near[0])
@@ -134,7 +134,7 @@ def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path,
             assert site.lost(writer, site.primary(*members)) == set()
             failed.append(writer.failed())
             site.succeed("status")
-        record_property("failed_while_growing", failed)
+        assert failed == [0, 0, 0]
 
 
 def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_property: Record) -> None:
@@ -152,7 +152,6 @@ def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_prop
         with site.writer(first) as writer:
             site.succeed("site")
         assert site.lost(writer, first) == set()
-        record_property("failed_while_growing", writer.failed())
         record_property(f"lost {second}", "survived")
         lose(site, first, hosts, lambda: follow_detect(site))
         record_property(f"lost {first}", "survived")

@@ -42,7 +42,7 @@ argument_specs:
         default: false
       pgbackrest_repositories:
         description:
-          - The stores for backups and WAL. A cluster has one or two repositories, and its repository host is one of them.
+          - The stores for backups and WAL. A cluster has up to four repositories, and its repository host is one of them.
           - The repository host is repository 1. The stores get the next numbers, in this order.
         type: list
         elements: dict

@@ -59,3 +59,19 @@ def test_with_patroni_a_restore_is_advised_only_if_etcd_answers(
     run = hosts.tasks("tasks/engine_patroni/await_failover.yml", cluster=seen, nested=False)
     assert run.passed if primary else "Patroni promoted no member" in run.said, run.said
     assert ("fraiseql.resilience.restore" in run.said) is restores, run.said
+
+
+@pytest.mark.parametrize(("left_out", "taken"), [([], [1, 3]), ([3], [1]), ([1], [2, 3]), ([1, 2], [3])])
+def test_each_repository_that_answers_can_restore_the_new_timeline(
+    tmp_path: Path, left_out: list[int], taken: list[int]
+) -> None:
+    window = {
+        "timelines": [{"repo": repo} for repo in (1, 2, 3)],
+        "windows": [{"repo": repo, "timeline": timeline, "ends_in_gap": False} for repo, timeline in ((2, 7), (3, 6))],
+    }
+    stores = [{"type": "posix", "path": path} for path in ("/a", "/b")]
+    run = Simulation(tmp_path, {"recovery_window_info": window}).tasks(
+        "tasks/common/take_first_backup.yml", cluster=cluster(timeline=7), left_out=left_out,
+        pgbackrest_repositories=stores,
+    )  # fmt: skip
+    assert [int(repo) for repo in run.given("pgbackrest_backup", "repo")] == taken, run.said

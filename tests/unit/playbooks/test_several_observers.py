@@ -9,7 +9,7 @@ import typing as t
 from pathlib import Path
 
 import pytest
-from simulation import Simulation
+from simulation import MEMBERS, Simulation
 
 SEES = {"verdict": "passed", "primary": "pg-a1"}
 CUT_OFF = {"verdict": "unknown", "primary": None}
@@ -33,3 +33,11 @@ def test_an_operation_runs_on_an_observer_that_answers(tmp_path: Path, away: lis
     answers = {"shell_info @o0": {"failed": True, "msg": "Timed out"}, "shell_info": {"stdout_lines": []}}
     run = Simulation(tmp_path, answers, away=away, groups={"observers": ["o0", "o1"]}).playbook("verify", "--check")
     assert run.hosts("cluster_info") == ["o1"], run.said
+
+
+@pytest.mark.parametrize(("away", "asked"), [([], ["o0"]), (["o0"], MEMBERS)])
+def test_members_stand_in_for_the_only_observer(tmp_path: Path, away: list[str], asked: list[str]) -> None:
+    answers = {"shell_info": {"stdout_lines": ["observer"]}}
+    groups = {"observers": ["o0"], "gateways": MEMBERS}
+    run = Simulation(tmp_path, answers, away=away, groups=groups).playbook("verify", "--check")
+    assert (run.hosts("shell_info"), run.hosts("cluster_info")) == ([*asked], [asked[0]]), run.said

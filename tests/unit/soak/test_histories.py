@@ -9,6 +9,7 @@ import re
 
 import pytest
 from histories import ROUNDS, drawn, parsed, shortest, written
+from layouts import LAYOUTS
 
 
 def test_a_seed_gives_the_same_rounds_and_each_can_be_read_again() -> None:
@@ -39,3 +40,10 @@ def test_steps_that_a_finding_does_not_need_are_left_out() -> None:
 def test_a_step_that_cannot_be_played_is_refused_before_a_lab_starts(step: str) -> None:
     with pytest.raises(ValueError, match=re.escape(f"'{step}'")):
         parsed(f"wait; {step}")
+
+
+def test_a_small_layout_keeps_the_steps_for_which_it_has_hosts() -> None:
+    steps = parsed("off near repository; part far primary; crash near; switchover; +3 restore 1; on far")
+    assert LAYOUTS["six"].possible(steps) == steps
+    assert written(LAYOUTS["two"].possible(steps)) == "off near; crash near; switchover; +3 restore 1"
+    assert written(LAYOUTS["one"].possible(steps)) == "+3 restore 1"

@@ -141,13 +141,13 @@ def test_a_returned_repository_gets_only_the_missing_wal(member: Member) -> None
         f"{known[:16]}/{known}.partial-{SUM}.zst": {"type": "file", "size": 1, "time": 1},
     }  # fmt: skip
     member.act("lost")
-    answer = member.act("present", refill_from=2)
+    answer = member.act("present", refill_from=[1, 2, 3])
     assert (answer["changed"], answer["repositories"], answer["refilled"]) == (True, [1, 2], 2)
     assert member.config.read_text(encoding="utf-8") == CONFIG
     pushed = [line.rpartition("/")[2] for line in member.ran if "archive-push" in line]
     assert pushed == ["00000002.history", new], "what it no longer keeps, or has, is not pushed"
     member.ran.clear()
-    assert member.act("present", refill_from=2)["changed"] is False
+    assert member.act("present", refill_from=[2])["changed"] is False
     assert member.ran == [], "where nothing was left out, nothing is asked"
 
 
@@ -158,17 +158,17 @@ def test_a_new_repository_gets_the_earlier_history_files(member: Member) -> None
         **segments("000000010000000000000005", "000000020000000000000006", "000000020000000000000007"),
         "00000002.history": {"type": "file", "size": 1, "time": 1},
     }  # fmt: skip
-    assert member.act("present", refill_from=2)["refilled"] == 0
-    answer = member.act("present", refill_from=2, refill=True)
+    assert member.act("present", refill_from=[2])["refilled"] == 0
+    answer = member.act("present", refill_from=[2], refill=True)
     assert (answer["changed"], answer["refilled"]) == (True, 1)
     assert "00000002.history" in member.held[1]
-    assert member.act("present", refill_from=2, refill=True)["changed"] is False
+    assert member.act("present", refill_from=[2], refill=True)["changed"] is False
 
 
 def test_a_repository_that_still_does_not_answer_stays_left_out(member: Member) -> None:
     member.act("lost")
     member.answers = False
-    answer = member.act("present", refill_from=2)
+    answer = member.act("present", refill_from=[2])
     assert (answer["changed"], answer["repositories"], answer["refilled"]) == (False, [2], 0)
     assert answer["left_out"] == [1]
     assert [path.name for path in member.config.parent.iterdir() if path.name.startswith(".")] == []
@@ -199,9 +199,9 @@ def test_an_interrupted_return_is_continued(member: Member) -> None:
     member.act("lost")
     member.fails_at = names[2]
     with pytest.raises(CommandFailed):
-        member.act("present", refill_from=2)
+        member.act("present", refill_from=[2])
     member.fails_at = ""
-    assert member.act("present", refill_from=2)["refilled"] == 1
+    assert member.act("present", refill_from=[2])["refilled"] == 1
     assert sorted(member.held[1]) == sorted(segments(*names))
 
 
@@ -212,7 +212,7 @@ def test_another_running_archive_push_is_waited_for(member: Member, monkeypatch:
     member.held[1], member.held[2] = segments(held), segments(held, new)
     member.act("lost")
     member.locked = 3
-    assert member.act("present", refill_from=2)["refilled"] == 1
+    assert member.act("present", refill_from=[2])["refilled"] == 1
     assert member.locked == 0
 
 
@@ -223,7 +223,7 @@ def test_the_wait_for_another_archive_push_has_a_limit(member: Member, monkeypat
     member.act("lost")
     member.locked = 10**9
     with pytest.raises(UnknownError, match=f"no other archive-push blocks {new}"):
-        member.act("present", refill_from=2)
+        member.act("present", refill_from=[2])
 
 
 @pytest.mark.parametrize("verb", ["archive-get", "archive-push:async"])

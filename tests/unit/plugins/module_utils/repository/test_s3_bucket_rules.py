@@ -275,6 +275,16 @@ def test_wal_may_be_missing_only_for_a_short_time(first: str, second: str | None
     assert judged(window=ends(first, second, since))["newest_wal"][0] == verdict
 
 
+@pytest.mark.parametrize(
+    ("written", "waited", "verdict"),
+    [("A1", 9000, "passed"), ("A2", 0, "passed"), ("A2", 9000, "failed"), ("F0", 0, "failed"), ("", 0, "unknown")],
+)
+def test_the_first_repository_is_compared_with_the_primary(written: str, waited: int, verdict: str) -> None:
+    demand = Demand(30, "pgbackrest/", repo=1, primary_segment=written and LAST[:-2] + written)
+    checks = s3_bucket_rules.judge(Bucket(**GOOD), demand, WINDOW, NOW + waited)
+    assert [check.verdict.value for check in checks if check.name == "newest_wal"] == [verdict]
+
+
 def test_without_the_first_repository_missing_wal_is_unknown() -> None:
     assert judged(window=edited(timelines=WINDOW["timelines"][1:]))["newest_wal"][0] == "unknown"
 
