@@ -80,6 +80,9 @@ def test_azure(built: Path, record_property: Record) -> None:
     with rented(named("azure"), built, MEMBER) as site, azurite(site) as store:
         site.init(MEMBER)
         site.fill_in()
+        site.set(pgbackrest_repositories=[store | {"container": "misspelt"}, store | {"secret": "d3Jvbmc="}])
+        refusal = site.run("site").stdout
+        assert "Create the container" in refusal and "Correct account and secret" in refusal
         site.set(pgbackrest_repositories=[store])
         prove(site, record_property, "azure")
 

@@ -8,6 +8,9 @@ Each function returns the problem with its repair, or an empty text.
 
 from __future__ import annotations
 
+import base64
+import binascii
+import email.utils
 import hashlib
 import hmac
 import http.client
@@ -20,12 +23,12 @@ import typing as t
 from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote, urlencode, urlsplit
 
 Options = t.Mapping[str, t.Any]
 
 SECONDS: t.Final = 8.0
-#: The repair, by S3's code of the error.
+#: The repair, by the store's code of the error.
 REPAIRS: t.Final = {
     "NoSuchBucket": "Create the bucket, or correct bucket",
     "InvalidAccessKeyId": "Correct key",
@@ -33,7 +36,20 @@ REPAIRS: t.Final = {
     "AccessDenied": "Allow the key to list, read, write and delete objects in the bucket, or correct bucket",
     "AuthorizationHeaderMalformed": "Correct region",
     "PermanentRedirect": "Correct endpoint and region",
+    "ContainerNotFound": "Create the container, or correct container",
+    "AuthenticationFailed": "Correct account and secret",
+    "AuthorizationFailure": "Correct account and secret",
 }
+
+
+class Listing(t.NamedTuple):
+    """A signed request for the first name in a bucket."""
+
+    bucket: str
+    host: str
+    port: int
+    target: str
+    headers: dict[str, str]
 
 
 def of_port(host: str, port: int, variable: str) -> str:
@@ -87,7 +103,7 @@ def of_mail(receiver: Options) -> str:
 
 
 def of_store(store: Options, coming: t.Mapping[str, str]) -> str:
-    """An S3 bucket with a key is listed. Of other stores, only the address is tried: their login needs pgBackRest.
+    """A bucket of S3 or Azure is listed with its key. Of other stores, only the address is tried.
 
     :param store: pgBackRest's options of one repository, without their prefix.
     :param coming: by path, the text of files that the setup writes later.
@@ -99,13 +115,14 @@ def of_store(store: Options, coming: t.Mapping[str, str]) -> str:
             return f"{path} does not exist. Create or mount it, or correct pgbackrest_repositories"
     address = store.get("sftp-host") or store.get(f"{kind}-endpoint")
     try:
-        if "s3-key" in store:
+        if "s3-key" in store or kind == "azure":
             return _of_bucket(store, coming)
-        # Azure's endpoint is a host only together with the account.
-        if address and (kind != "azure" or store.get("azure-uri-style") == "path"):
+        if address:
             socket.create_connection(_place(address, store), SECONDS).close()
     except ssl.SSLCertVerificationError as error:
         return f"The certificate of {address} is not trusted ({error.verify_message}). Set ca_file, or correct endpoint"
+    except binascii.Error:
+        return f"The secret of {store['azure-account']} is not Base64. Correct secret in pgbackrest_repositories"
     except (OSError, ValueError, http.client.HTTPException) as error:
         return f"The store {address} does not answer ({error}). Correct endpoint and port, or open the firewall"
     return ""
@@ -130,12 +147,10 @@ def _of_bucket(store: Options, coming: t.Mapping[str, str]) -> str:
     context = _trusting(text=coming[authority]) if authority in coming else _trusting(authority or None)
     if context is None:
         return ""
-    (host, port), bucket = _place(store["s3-endpoint"], store), store["s3-bucket"]
-    host, path = (host, f"/{bucket}") if store["s3-uri-style"] == "path" else (f"{bucket}.{host}", "/")
-    query = f"list-type=2&max-keys=1&prefix={quote(store['path'].strip('/') + '/', safe='')}"
-    connection = http.client.HTTPSConnection(host, port, timeout=SECONDS, context=context)
+    listing = _azure_listing(store) if store["type"] == "azure" else _s3_listing(store)
+    connection = http.client.HTTPSConnection(listing.host, listing.port, timeout=SECONDS, context=context)
     try:
-        connection.request("GET", f"{path}?{query}", headers=_signed(store, host, path, query))
+        connection.request("GET", listing.target, headers=listing.headers)
         answer = connection.getresponse()
         if answer.status == http.client.OK:
             return ""
@@ -144,9 +159,35 @@ def _of_bucket(store: Options, coming: t.Mapping[str, str]) -> str:
         connection.close()
     code = said[1].decode() if said else f"HTTP status {answer.status}"
     repair = REPAIRS.get(code, "Correct its entry")
-    return (
-        f"The bucket {bucket} at {store['s3-endpoint']} cannot be listed ({code}). {repair} in pgbackrest_repositories"
+    endpoint = store[f"{store['type']}-endpoint"]
+    return f"The bucket {listing.bucket} at {endpoint} cannot be listed ({code}). {repair} in pgbackrest_repositories"
+
+
+def _azure_listing(store: Options) -> Listing:
+    """Source: https://learn.microsoft.com/en-us/rest/api/storageservices/authorize-with-shared-key"""
+    (host, port), account, name = (
+        _place(store["azure-endpoint"], store),
+        store["azure-account"],
+        store["azure-container"],
     )
+    by_path = store.get("azure-uri-style") == "path"
+    host, path = (host, f"/{account}/{name}") if by_path else (f"{account}.{host}", f"/{name}")
+    query = {"comp": "list", "maxresults": "1", "restype": "container"}
+    target = f"{path}?{urlencode(query)}"
+    if store.get("azure-key-type") == "sas":
+        return Listing(name, host, port, f"{target}&{store['azure-key'].lstrip('?')}", {})
+    headers = {"x-ms-date": email.utils.formatdate(usegmt=True), "x-ms-version": "2019-12-12"}
+    signed = ["GET", *[""] * 11, *map(":".join, headers.items()), f"/{account}{path}", *map(":".join, query.items())]
+    key = base64.b64decode(store["azure-key"])
+    signature = base64.b64encode(hmac.digest(key, "\n".join(signed).encode(), "sha256")).decode()
+    return Listing(name, host, port, target, headers | {"Authorization": f"SharedKey {account}:{signature}"})
+
+
+def _s3_listing(store: Options) -> Listing:
+    (host, port), bucket = _place(store["s3-endpoint"], store), store["s3-bucket"]
+    host, path = (host, f"/{bucket}") if store["s3-uri-style"] == "path" else (f"{bucket}.{host}", "/")
+    query = f"list-type=2&max-keys=1&prefix={quote(store['path'].strip('/') + '/', safe='')}"
+    return Listing(bucket, host, port, f"{path}?{query}", _signed(store, host, path, query))
 
 
 def _signed(store: Options, host: str, path: str, query: str) -> dict[str, str]:

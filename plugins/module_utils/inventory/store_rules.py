@@ -38,7 +38,7 @@ TYPES: t.Final = {
     "azure": Type(
         _HTTPS | {"endpoint": "azure-endpoint", "account": "azure-account", "container": "azure-container",
                   "uri_style": "azure-uri-style", "secret": "azure-key", "key_type": "azure-key-type"},
-        ("account", "container", "secret"), _OF_BUCKET,
+        ("account", "container", "secret"), _OF_BUCKET | {"endpoint": "blob.core.windows.net"},
     ),
     "gcs": Type(
         _HTTPS | {"endpoint": "gcs-endpoint", "bucket": "gcs-bucket", "key_file": "gcs-key",

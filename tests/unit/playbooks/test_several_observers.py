@@ -35,9 +35,9 @@ def test_an_operation_runs_on_an_observer_that_answers(tmp_path: Path, away: lis
     assert run.hosts("cluster_info") == ["o1"], run.said
 
 
-@pytest.mark.parametrize(("away", "asked"), [([], ["o0"]), (["o0"], MEMBERS)])
-def test_members_stand_in_for_the_only_observer(tmp_path: Path, away: list[str], asked: list[str]) -> None:
+@pytest.mark.parametrize(("away", "asked", "chosen"), [([], [], "o0"), (["o0"], MEMBERS, "pg-a1")])
+def test_members_stand_in_for_the_only_observer(tmp_path: Path, away: list[str], asked: list[str], chosen: str) -> None:
     answers = {"shell_info": {"stdout_lines": ["observer"]}}
     groups = {"observers": ["o0"], "gateways": MEMBERS}
     run = Simulation(tmp_path, answers, away=away, groups=groups).playbook("verify", "--check")
-    assert (run.hosts("shell_info"), run.hosts("cluster_info")) == ([*asked], [asked[0]]), run.said
+    assert (run.hosts("shell_info"), run.hosts("cluster_info")) == (["o0", *asked], [chosen]), run.said
