@@ -52,6 +52,12 @@ options:
         repository may lack the last segments of the old primary. The member archives those that it still has.
     type: bool
     default: false
+  empty:
+    description: >-
+      Whether O(repo) has no stanza yet, with O(state=present). It is then configured again without a check and without
+      WAL, so that this host can create the stanza.
+    type: bool
+    default: false
   config:
     description: Path of pgBackRest's configuration file on this host.
     type: path
@@ -131,6 +137,7 @@ def argument_spec() -> dict[str, t.Any]:
         "state": {"type": "str", "choices": ["lost", "present", "bypassed"], "required": True},
         "refill_from": {"type": "list", "elements": "int", "default": []},
         "refill": {"type": "bool", "default": False},
+        "empty": {"type": "bool", "default": False},
         "config": {"type": "path", "default": "/etc/pgbackrest.conf"},
         "user": {"type": "str", "default": "postgres"},
         "timeout": {"type": "float", "default": 120.0},
@@ -186,7 +193,7 @@ def taken_back(
     repo = params["repo"]
     client = pgbackrest.Client(run, params["stanza"], user=params["user"], timeout=params["timeout"])
     after = lost_repository.with_again(before, repo)
-    if after != before and not lost_repository.answers(client, after, path, repo):
+    if after != before and not (params["empty"] or lost_repository.answers(client, after, path, repo)):
         return before, 0
     if check_mode:
         return after, 0
@@ -194,7 +201,7 @@ def taken_back(
         # The check took a while. Read the file again, because another run may have changed it.
         after = lost_repository.with_again(path.read_text(encoding="utf-8"), repo)
         lost_repository.write(path, after)
-    if not (lost_repository.mark(repo).exists() or params["refill"]):
+    if params["empty"] or not (lost_repository.mark(repo).exists() or params["refill"]):
         return after, 0
     stanza, count = client.info(), 0
     for source in sorted({*params["refill_from"]} & {*lost_repository.repositories(after)} - {repo}):
