@@ -142,7 +142,8 @@ def _asked(
             silent[repo] = f"repository {repo} gave no answer within {within:g} s"
         except ResilienceError as error:
             silent[repo] = told(str(error), client.stanza)
-    return stanzas, silent
+    empty = generations.emptied({repo: bool(stanza.backups_of(repo)) for repo, stanza in stanzas.items()})
+    return {repo: stanza for repo, stanza in stanzas.items() if repo not in empty}, silent
 
 
 def _configured() -> tuple[list[int], list[int]]:

@@ -52,6 +52,15 @@ def place(repo: int) -> int:
     return repo % TENS
 
 
+def emptied(has_backup: t.Mapping[int, bool]) -> list[int]:
+    """Return the repositories of other keys that are empty, while another place has the backups of that key.
+
+    This is normal for a place that was replaced or added after a rotation, and nothing can fill it.
+    """
+    kept = {repo // TENS for repo, has in has_backup.items() if has}
+    return [repo for repo, has in has_backup.items() if not has and not serves(repo) and repo // TENS in kept]
+
+
 def offset(generation: int) -> int:
     """Return what a generation that does not serve adds to the places."""
     return TENS * ((generation - 1) % SLOTS + 1)

@@ -20,7 +20,8 @@ __pgbackrest_generations: >-
 __pgbackrest_serving_path: "{{ pgbackrest_repo1_path }}{{ __pgbackrest_generations[0].suffix }}"
 # Commands that may use repositories of earlier keys, on all hosts and only on those that take backups.
 __pgbackrest_reading: [archive-get, info, repo-get, repo-ls, restore, verify]
-__pgbackrest_removing: [expire, stanza-delete]
+# A new place gets an empty stanza for each earlier key. Without it, no recovery could know that it has all WAL.
+__pgbackrest_keeping: [expire, stanza-create, stanza-delete]
 # Repositories of earlier keys, in which backups still expire.
 __pgbackrest_expiring: "{{ __pgbackrest_generations | rejectattr('written') | map(attribute='repos') | flatten }}"
 # The generation in use on this host, or 0 if pgBackRest is not configured yet.

@@ -50,7 +50,7 @@ USER = "postgres" if ROOT else None
 STANZA = "orders"
 FIRST, SECOND = "the first passphrase", "the second passphrase"
 READING = ["archive-get", "info", "repo-get", "repo-ls", "restore", "verify"]
-REMOVING = ["expire", "stanza-delete"]
+KEEPING = ["expire", "stanza-create", "stanza-delete"]
 #: Seconds after which a wait fails. Only a test that hangs needs as long, also on a machine with much other work.
 LIMIT = 300
 
@@ -143,9 +143,9 @@ class Site:
         )  # fmt: skip
         text = environment.from_string(TEMPLATE.read_text()).render(
             ansible_managed="managed", __pgbackrest_version="2.45", __pgbackrest_is_repository=host == "repo",
-            **cluster,
-            __pgbackrest_generations=[one.as_dict() for one in generations(newest, keys[newest], old, serving)],
-            __pgbackrest_reading=READING, __pgbackrest_removing=REMOVING,
+            __pgbackrest_is_member=host == "member", **cluster | {"inventory_hostname": host},
+            __pgbackrest_generations=[one.as_dict() for one in generations(newest, keys[newest], old, serving, [1, 2])],
+            __pgbackrest_reading=READING, __pgbackrest_keeping=KEEPING,
             pgbackrest_port=self.ports[peer], pgbackrest_repo1_path=self.folder / "repo1",
             __pgbackrest_backs_up=host == "repo", __pgbackrest_serves=True,
             __pgbackrest_stores={2: {"type": "posix", "path": self.folder / "store"}},
@@ -451,6 +451,20 @@ def test_wal_that_is_missing_under_the_new_key_needs_another_backup(site: Site) 
         host_changes_over(site)
     assert rotate(site, 5)
     assert {check.verdict.value for check in rotation_rules.handover(site.look(), [11, 12], [1, 2])} == {"passed"}
+
+
+def test_a_repository_host_that_is_replaced_after_a_rotation_hides_no_backup(site: Site) -> None:
+    number, lsn = site.row()
+    site.archived()
+    assert rotate(site, 5)
+    for path in (site.folder / "repo1").iterdir():
+        shutil.rmtree(path)
+    site.stanza("repo", [1, 2])
+    site.full(1)
+    assert site.look()["verdict"] == "passed"
+    assert site.restored(lsn) == (12, number)
+    shutil.rmtree(site.folder / "store/backup")
+    assert site.look()["verdict"] != "passed"
 
 
 def test_an_earlier_key_is_read_expired_and_deleted_but_never_written(site: Site) -> None:
