@@ -26,6 +26,8 @@ minor_changes:
   - site - accepts Ubuntu 24.04, which is not yet tested, and refuses systems other than that and Debian 12 and 13 before the first change.
   - monitoring - a receiver without ``severities`` gets all alerts. A receiver of mail needs only ``to`` if the observer has a relay.
 bugfixes:
+  - backup - takes a full backup if the newest one has failed a verification on the same host.
+  - status - advises the playbook ``verify`` with the repository and the level that are due.
   - status - passes again if a repository host is replaced, or a store is added, after a rotation of the key.
   - gateway - a new member no longer restarts HAProxy, which closed all sessions.
   - monitoring - mail reaches a relay without TLS, on the loopback address or with ``require_tls`` set to false.

@@ -44,7 +44,8 @@ class Inventory:
             "host": self._own["address"],
             "port": self._own["settings"]["monitoring_prometheus_port"],
             "cluster": self.cluster,
-            "tls": {name: self._own["tls"][name] for name in ("ca", "cert", "key")},
+            # The responder can read no other key.
+            "tls": {name: self._own["monitoring_tls"][name] for name in ("ca", "cert", "key")},
         }
         return {
             "agents": {name: host["agent"] for name, host in hosts.items() if "health" in host["roles"]},

@@ -33,7 +33,7 @@ HOSTS = ("pg-a1", "pg-a2", "pg-b1")
 HELPERS = ("repo-a", "observer")
 NAMES = (
     "one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure", "growing", "six",
-    "shared",
+    "shared", "damaged",
 )  # fmt: skip
 RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600
@@ -114,7 +114,18 @@ class SmallSite:
         ]
         (self.home / "ssh_config").write_text("".join(entries), encoding="utf-8")
         if tarball:
-            self._run([str(PLAYBOOK.with_name("ansible-galaxy")), "collection", "install", "--no-deps", str(tarball)])
+            self._run(
+                [
+                    str(PLAYBOOK.with_name("ansible-galaxy")),
+                    "collection",
+                    "install",
+                    "--no-deps",
+                    "--force",
+                    str(tarball),
+                ]
+            )
+            # Without --force, Galaxy finds this checkout, and installs nothing.
+            assert (self.home / ".ansible/collections/ansible_collections/fraiseql/resilience/MANIFEST.json").is_file()
 
     def init(self, *hosts: str) -> None:
         self.succeed("init", "-i", ",".join(hosts) + ",")
@@ -126,7 +137,7 @@ class SmallSite:
         return self.edit(
             self.inventory,
             {
-                'endpoint: ""': f"endpoint: {STORE}\n        port: {port}",
+                'endpoint: ""': f"endpoint: {STORE}:{port}",
                 'bucket: ""': f"bucket: {bucket}",
                 'to: ""': "to: dba@example.org",
             },

@@ -19,7 +19,7 @@ from pathlib import Path
 import pytest
 from hand_made import Cluster
 from lab_hosts import eventually
-from small_site import COUNT, HELPERS, HOSTS, ROWS, STORE, SmallSite, begin, come_back, named, rented, rotate_key
+from small_site import COUNT, HELPERS, HOSTS, MAIL, ROWS, STORE, SmallSite, begin, come_back, named, rented, rotate_key
 
 Record = t.Callable[[str, object], None]
 
@@ -179,6 +179,24 @@ def test_one_host_is_green_and_comes_back_on_an_empty_host(built: Path, record_p
         come_back(site, host)
         site.succeed("status")
         record_property("all_lost", "restored")
+
+
+def test_a_damaged_backup_is_reported_by_mail_and_replaced(built: Path) -> None:
+    host = HOSTS[0]
+    with rented(named("damaged"), built, host) as site:
+        site.init(host)
+        site.fill_in()
+        site.succeed("site")
+        files = "runuser -u postgres -- pgbackrest --repo=1"
+        [full] = site.lab.said(host, f"{files} repo-ls backup/orders --filter=F$").split()
+        site.lab.said(host, f"{files} repo-rm backup/orders/{full}/bundle/1")
+        site.lab.said(host, "systemctl start resilience-verify@quick-1 || true")
+        assert eventually(lambda: "FirstResponse" in site.lab.said(host, "cat %s", MAIL), seconds=1800)
+        assert "backup_corrupt" in site.lab.said(host, "sed -n '/FirstResponse/,$p' %s", MAIL)
+        assert "resilience_verify_level=quick" in site.run("status").stdout
+        assert "for the full backup" in site.succeed("backup")
+        assert "for the incr backup" in site.succeed("backup")
+        site.succeed("verify")
 
 
 @pytest.mark.parametrize("count", [3, 2, 1])

@@ -42,7 +42,7 @@ parameters:
   CLUSTER: The cluster's name in the inventory; label cluster of the alert.
   STANZA: Its pgBackRest stanza (resilience_stanza), by default the cluster's name.
   BROKEN: The number of the damaged repository; label repo of the alert.
-  OTHER: The number of the other repository.
+  OTHER: The number of another repository. If the cluster has only one, its number.
   PRIMARY: The member that is primary.
   STANDBY: Any standby. If the cluster has none, stop the applications and use the primary.
 steps:
@@ -68,12 +68,12 @@ steps:
     phase: investigation
     seconds: 3600
     evidence: [each backup and archive with its verdict]
-    task: {module: pgbackrest_verify_info, host: repositories, variables: {stanza: $STANZA, repos: "1,2"}}
+    task: {module: pgbackrest_verify_info, host: repositories, variables: {stanza: $STANZA, repos: "$BROKEN,$OTHER"}}
     command:
       - host: repositories
         run: |
-          sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 verify
-          sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 verify
+          sudo -u postgres pgbackrest --stanza=$STANZA --repo=$BROKEN verify
+          sudo -u postgres pgbackrest --stanza=$STANZA --repo=$OTHER verify
     next: {success: other, failure: other, unknown: other}
   - id: other
     type: action

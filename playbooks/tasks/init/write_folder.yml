@@ -94,6 +94,7 @@
           - "1. Write the bucket and a mail address into inventory.yml, and the bucket's key into vault.yml."
           - "2. Run: ansible-playbook -i {{ resilience_cluster }}/inventory.yml fraiseql.resilience.site"
           - "3. vault.yml is not encrypted yet. Before you commit it, run: ansible-vault encrypt {{ vault }}"
+          - "   Playbooks then need the option --ask-vault-pass."
           - "4. Keep a copy of the folder {{ resilience_cluster }}, and the vault's password, in a second place. No backup can be read without them."
       vars:
         vault: "{{ resilience_cluster }}/group_vars/{{ resilience_cluster }}/vault.yml"

@@ -289,6 +289,15 @@ def taken_up(wanted: str, cut_off: Line | None) -> str:
     return before
 
 
+def builds_on_damage(lines: t.Sequence[Line], verifications: t.Sequence[Line]) -> bool:
+    """Whether the next backup would need one that has failed a verification. Both lists are of one repository."""
+    # The label of a backup begins with that of its full backup.
+    chain = max((str(line["label"]).partition("_")[0] for line in lines if line.get("label")), default=None)
+    failed = [one for one in verifications if one.get("verdict") == Verdict.FAILED.value]
+    checks = [check for one in failed for check in one.get("checks") or () if check.get("verdict") == one["verdict"]]
+    return any(str(one.get("label")).partition("_")[0] == chain for one in (*failed, *checks))
+
+
 def seconds(utc: str) -> float:
     """Convert ``2026-11-26T12:00:00Z`` to seconds since 1970."""
     return datetime.fromisoformat(utc).timestamp()

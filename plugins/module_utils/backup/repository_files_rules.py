@@ -79,7 +79,7 @@ def _judged(part: Part, names: t.Sequence[str]) -> tuple[Verdict, str]:
     own = [one for one in names if part.name in one]
     shown = f" ({', '.join(own[:NAMES])}{', …' if len(own) > NAMES else ''})" if own else ""
     if part.status in ("in-progress", "in progress") and not wrong:
-        return Verdict.UNKNOWN, "pgBackRest is still taking this backup"
+        return Verdict.UNKNOWN, "pgBackRest is still taking this backup, or it has failed and the next one removes it"
     if wrong or part.valid < part.checked or part.status not in ("", "valid"):
         reason = wrong or part.status or f"{part.checked - part.valid} not valid"
         return Verdict.FAILED, f"pgBackRest checked {part.checked} files: {reason}{shown}"

@@ -13,7 +13,12 @@ import time
 import typing as t
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import backup, backups_facts, duty_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
+    backup,
+    backups_facts,
+    duty_rules,
+    records,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import backups_rules as judge
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.catalogue import Catalogue, Line
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts
@@ -91,7 +96,7 @@ class Host:
             with self.turn(repo, deadline):
                 cut_off = self.settle(repo)
                 self.adopt(repo)
-                kind = judge.taken_up(wanted, cut_off)
+                kind = self.kind(repo, judge.taken_up(wanted, cut_off))
                 self.begin(repo, {**about, "wanted": kind, "takes_up": kind != wanted})
                 line = self.run(repo, kind, about, deadline)
                 self.append(line)
@@ -101,6 +106,12 @@ class Host:
             self.append(line)
         self.copy()
         return line
+
+    def kind(self, repo: int, wanted: str) -> str:
+        """The type of the next backup. This host knows only the verifications that it has run."""
+        results = records.read(records.files(self.stanza, Path(self.settings["directory"])).verifications).records
+        own = [one for one in results if one.get("repo") == repo]
+        return "full" if judge.builds_on_damage(self.lines(repo), own) else wanted
 
     def take_in(self) -> int:
         """Add backups to the catalogue that a playbook or a person has taken. Returns the number of new lines.

@@ -65,7 +65,8 @@ def judge(told: Sequence[dict[str, t.Any]], repos: Sequence[int], now: float, mo
 def _judged(own: Sequence[dict[str, t.Any]], now: float, most_days: float) -> tuple[Verdict, str]:
     for one in own:
         if one["verdict"] == Verdict.FAILED.value:
-            said = f"the {one['level']} verification of {one['label']} failed at {one['utc']}: {one['reason']}"
+            what = one["label"] or f"repository {one['repo']}"
+            said = f"the {one['level']} verification of {what} failed at {one['utc']}: {one['reason']}"
             return Verdict.FAILED, said
     passed = [one for one in own if one["level"] in RESTORING and one["verdict"] == Verdict.PASSED.value]
     ages = {one["level"]: age for one in passed if (age := age_days(one, now)) is not None}

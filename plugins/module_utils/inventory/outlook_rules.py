@@ -27,8 +27,9 @@ def lines(layout: Layout) -> list[str]:
     losses = list(_losses(layout))
     survived, fatal = [one for one in losses if one.by], [one for one in losses if not one.by]
     addition = next((one.addition for one in losses if one.addition), "")
+    admitted = "" if layout["gateways"] else " (only from the networks in postgresql_peer_networks)"
     return [
-        f"Applications connect to {layout['name']} with: {connection(layout)}",
+        f"Applications connect to {layout['name']} with: {connection(layout)}{admitted}",
         f"By its layout, it survives: {'; '.join(f'{one.what} ({one.by})' for one in survived)}.",
         *([f"It does not survive: {'; '.join(one.what for one in fatal)}."] if fatal else []),
         *([f"The addition that helps most: {addition}."] if addition else []),

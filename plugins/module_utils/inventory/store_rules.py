@@ -8,6 +8,7 @@ Source: https://pgbackrest.org/configuration.html#section-repository
 
 from __future__ import annotations
 
+import re
 import typing as t
 from collections.abc import Iterator, Mapping
 
@@ -55,9 +56,11 @@ TYPES: t.Final = {
 
 
 def completed(store: Store) -> dict[str, t.Any]:
-    """The store with the defaults of its type. An empty field counts as not given."""
+    """The store with the defaults of its type. An empty field counts as not given. An endpoint may have a port."""
     given = {name: value for name, value in store.items() if value not in (None, "")}
     known = TYPES.get(given.get("type", ""))
+    if known and "port" in known.options and (both := re.fullmatch(r"([^:]+):(\d+)", str(given.get("endpoint")))):
+        given |= {"endpoint": both[1], "port": int(both[2])}
     return {**(known.defaults if known else {}), **given}
 
 

@@ -129,7 +129,8 @@ def judge(
     proofs = [*serving_checks(cluster, Serving(serving)), *awaited, *forecast_checks(forecast), *disasters]
     unproven = [one for one in proofs if one.verdict is Verdict.UNKNOWN]
     decisive = [*needed, *(one for one in proofs if one not in unproven)]
-    playbook, variables = advice([one for one in decisive if one.verdict is not Verdict.PASSED], cluster, window)
+    wrong = [one for one in decisive if one.verdict is not Verdict.PASSED]
+    playbook, variables = advice(wrong, cluster, window, (forecast or {}).get("verified", []))
     return {
         "schema": SCHEMA,
         "utc": now.isoformat(timespec="seconds").replace("+00:00", "Z"),
@@ -363,7 +364,9 @@ def forecast_checks(forecast: Facts | None) -> list[Check]:
     return [Check.of(one) for one in (forecast or {}).get("checks", [])]
 
 
-def advice(wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None) -> tuple[str | None, Facts]:
+def advice(
+    wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None, verified: t.Sequence[Facts]
+) -> tuple[str | None, Facts]:
     """Return the playbook to run next, and its variables. None: all checks have passed."""
     if not wrong:
         return None, {}
@@ -385,7 +388,13 @@ def advice(wrong: t.Sequence[Check], cluster: Facts | None, window: Facts | None
         return "site", {}
     if codes == {"cannot_serve"}:
         return "status", {}
-    return "verify" if codes == {"restore_test"} else "detect", {}
+    return ("verify", _due(wrong[0].repo, verified)) if codes == {"restore_test"} else ("detect", {})
+
+
+def _due(repo: int | None, verified: t.Sequence[Facts]) -> Facts:
+    """The variables of the playbook verify. Only a test of the same repository and level replaces a failed one."""
+    failed = [one["level"] for one in verified if one["repo"] == repo and one["verdict"] == Verdict.FAILED.value]
+    return {"resilience_verify_repo": repo} | ({"resilience_verify_level": failed[0]} if failed else {})
 
 
 def _completion(wrong: t.Sequence[Check], cluster: Facts, window: Facts) -> tuple[str, Facts] | None:

@@ -5,6 +5,8 @@
     that: __resilience_lacking | length == 0
     message: "{{ inventory_hostname }} needs secrets that have no value: {{ __resilience_lacking | join('; ') }}"
     kind: input
-    next_step: store each secret in Ansible Vault or OpenBao, and set its variable as docs/secrets.md shows
+    next_step: >-
+      if the cluster has had these secrets, put your copy of its vault file back, because a new passphrase reads no old backup. Otherwise,
+      store each secret in Ansible Vault or OpenBao, and set its variable as docs/secrets.md shows
   vars:
     __resilience_lacking: "{{ query('fraiseql.resilience.missing_secrets', *resilience_host.secrets) }}"

@@ -602,8 +602,8 @@ groups:
             did not pass
           description: The backup failed, or could not be checked. The backup before it is still usable.
           next: >-
-            Read the journal of resilience-backup@ on the repository host. Take a new backup with the
-            playbook backup.
+            Read journalctl --unit 'resilience-backup@*' on the repository host, or else on the primary.
+            Take a new backup with the playbook backup.
           runbook_url: docs/alerts.md#backupdidnotpass
       - alert: BackupOld
         expr: >-
@@ -646,8 +646,8 @@ groups:
             }}, failed
           description: A backup is damaged or could not be restored.
           next: >-
-            Read the reasons in results.jsonl on the repository host. Verify another backup and the other
-            repository now, then take a full backup.
+            The playbook status shows the reasons. Verify another backup, and each other repository, now.
+            Then take a full backup.
           runbook_url: docs/alerts.md#verificationfailed
       - alert: VerificationUnknown
         expr: >-
@@ -661,8 +661,8 @@ groups:
             }}, has no result
           description: The backup could not be checked completely, so it is not proven.
           next: >-
-            Read the journal of resilience-verify@ on the repository host. Common reasons are missing disk
-            space, a missing manifest or a timeout.
+            Read journalctl --unit 'resilience-verify@*' on the repository host, or else on the members.
+            Common reasons are missing disk space, a missing manifest or a timeout.
           runbook_url: docs/alerts.md#verificationunknown
       - alert: VerificationOld
         # Without any successful test, the age of the oldest backup counts.

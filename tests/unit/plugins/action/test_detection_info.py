@@ -94,6 +94,11 @@ def test_prometheus_is_asked_if_the_cluster_has_monitoring() -> None:
     assert found["tls"]["cert"] == "/etc/fraiseql-resilience/tls/host.crt"
 
 
+def test_prometheus_is_asked_with_the_key_that_the_responder_can_read() -> None:
+    layout = described(resilience_monitoring=True, resilience_tls_ca_key="a key", **GROUPS)
+    assert Inventory(layout, "observer").places()["alerts"]["tls"]["key"].endswith("/monitoring.key")
+
+
 def test_the_observer_must_be_in_the_group_of_its_cluster() -> None:
     with pytest.raises(InputError, match="is not the name of its group"):
         Inventory(described(), "stranger")

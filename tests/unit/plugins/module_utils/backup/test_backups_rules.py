@@ -207,6 +207,20 @@ def test_an_interrupted_larger_backup_is_repeated(wanted: str, cut_off: t.Any, t
     assert backups_rules.taken_up(wanted, cut_off) == taken
 
 
+@pytest.mark.parametrize(
+    ("verification", "damaged"),
+    [
+        ({"verdict": "failed", "label": "2F_3I"}, True),
+        ({"verdict": "failed", "checks": [{"verdict": "failed", "label": "2F"}]}, True),
+        ({"verdict": "failed", "checks": [{"verdict": "failed", "label": "1F"}, {"label": "2F"}]}, False),
+        ({"verdict": "unknown", "label": "2F"}, False),
+    ],
+)
+def test_no_backup_builds_on_one_that_failed_a_verification(verification: t.Any, damaged: bool) -> None:
+    lines: t.Any = [{"label": "1F"}, {"label": "2F"}, {"label": "2F_3I"}, {"label": None}]
+    assert backups_rules.builds_on_damage(lines, [verification]) == damaged
+
+
 def test_the_remaining_time_follows_from_the_progress() -> None:
     assert backups_rules.time_left(30.0, 25.0) == 90.0
     assert backups_rules.time_left(30.0, None) is None and backups_rules.time_left(30.0, 0.5) is None

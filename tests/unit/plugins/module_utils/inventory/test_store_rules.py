@@ -41,6 +41,11 @@ def test_a_host_with_a_role_needs_no_key() -> None:
     assert [name for name in store_rules.options(store) if "key" in name] == ["s3-key-type"]
 
 
+def test_an_endpoint_may_have_its_port() -> None:
+    found = store_rules.options(S3 | {"endpoint": "store:8333"})
+    assert (found["s3-endpoint"], found["storage-port"]) == ("store", 8333)
+
+
 def test_public_authorities_are_trusted_unless_one_is_named() -> None:
     assert "storage-ca-file" not in store_rules.options(S3 | {"ca_file": ""})
     assert store_rules.options(S3 | {"ca_file": "/ca.crt"})["storage-ca-file"] == "/ca.crt"

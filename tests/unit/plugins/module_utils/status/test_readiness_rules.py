@@ -391,7 +391,13 @@ def test_the_advice_does_not_depend_on_the_words_of_a_check(given: dict[str, t.A
     status = judged(cluster=cluster, **given)
     reworded = [Check.of({**one, "name": "a", "reason": "b"}) for one in status["checks"] if one["verdict"] != "passed"]
     assert status["next_playbook"] == advice
-    assert readiness_rules.advice(reworded, cluster, given.get("window", WINDOW))[0] == advice
+    assert readiness_rules.advice(reworded, cluster, given.get("window", WINDOW), [])[0] == advice
+
+
+def test_the_advised_restore_test_is_the_one_that_failed() -> None:
+    failed = {**FORECAST["verified"][0], "level": "quick", "verdict": "failed"}
+    status = judged(forecast={**FORECAST, "verified": [failed, *FORECAST["verified"]]})
+    assert status["next_variables"] == {"resilience_verify_repo": failed["repo"], "resilience_verify_level": "quick"}
 
 
 def test_checks_without_a_repository_leave_out_no_disaster() -> None:
