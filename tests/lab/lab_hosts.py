@@ -241,7 +241,7 @@ class Lab:
         """libpq's parameters for a client of the gateways, or else of the only member."""
         gateways = self.group("gateways")
         hosts, port = (gateways, "6432") if gateways else (self.members, "5432")
-        return {"host": ",".join(hosts), "port": port, "sslmode": "require", "connect_timeout": "3"}
+        return {"host": ",".join(hosts), "port": port, "sslmode": "require"}
 
     def primaries(self) -> list[str]:
         return [name for name in self.members if self.value(name, "SELECT pg_is_in_recovery()") == "f"]
