@@ -295,7 +295,8 @@ def builds_on_damage(lines: t.Sequence[Line], verifications: t.Sequence[Line]) -
     chain = max((str(line["label"]).partition("_")[0] for line in lines if line.get("label")), default=None)
     failed = [one for one in verifications if one.get("verdict") == Verdict.FAILED.value]
     checks = [check for one in failed for check in one.get("checks") or () if check.get("verdict") == one["verdict"]]
-    return any(str(one.get("label")).partition("_")[0] == chain for one in (*failed, *checks))
+    damaged = [*(one.get("label") for one in failed), *(check.get("backup") for check in checks)]
+    return any(str(label).partition("_")[0] == chain for label in damaged)
 
 
 def seconds(utc: str) -> float:

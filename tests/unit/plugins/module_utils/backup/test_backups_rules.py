@@ -211,8 +211,8 @@ def test_an_interrupted_larger_backup_is_repeated(wanted: str, cut_off: t.Any, t
     ("verification", "damaged"),
     [
         ({"verdict": "failed", "label": "2F_3I"}, True),
-        ({"verdict": "failed", "checks": [{"verdict": "failed", "label": "2F"}]}, True),
-        ({"verdict": "failed", "checks": [{"verdict": "failed", "label": "1F"}, {"label": "2F"}]}, False),
+        ({"verdict": "failed", "checks": [{"verdict": "failed", "backup": "2F"}]}, True),
+        ({"verdict": "failed", "checks": [{"verdict": "failed", "backup": "1F"}, {"backup": "2F"}]}, False),
         ({"verdict": "unknown", "label": "2F"}, False),
     ],
 )
