@@ -26,6 +26,8 @@ minor_changes:
   - site - accepts Ubuntu 24.04, which is not yet tested, and refuses systems other than that and Debian 12 and 13 before the first change.
   - monitoring - a receiver without ``severities`` gets all alerts. A receiver of mail needs only ``to`` if the observer has a relay.
 bugfixes:
+  - backup - a host takes a full backup also after a host in a time zone further east.
+  - monitoring - the PostgreSQL exporter logs in with a password that has a space, and no longer writes it to its log.
   - backup - takes a full backup if the newest one has failed a verification on the same host.
   - status - advises the playbook ``verify`` with the repository and the level that are due.
   - status - passes again if a repository host is replaced, or a store is added, after a rotation of the key.

@@ -181,12 +181,20 @@ def test_one_host_is_green_and_comes_back_on_an_empty_host(built: Path, record_p
         record_property("all_lost", "restored")
 
 
-def test_a_damaged_backup_is_reported_by_mail_and_replaced(built: Path) -> None:
+def test_a_damaged_backup_is_reported_and_replaced_despite_awkward_settings(built: Path) -> None:
     host = HOSTS[0]
     with rented(named("damaged"), built, host) as site:
         site.init(host)
         site.fill_in()
+        awkward = "'a\"b:c\\d#e$f%g@h/i=j k&`0123456789"
+        site.set(resilience_monitor_password=awkward, resilience_probe_password=awkward[::-1])
+        site.lab.said(host, "ln -sf /usr/share/zoneinfo/Asia/Tokyo /etc/localtime")
         site.succeed("site")
+        # As after a switchover to a member in another time zone.
+        site.lab.said(host, "ln -sf /usr/share/zoneinfo/America/Los_Angeles /etc/localtime")
+        for port in (9187, 9188):
+            login = f"--cacert {TLS}/ca.crt --cert {TLS}/host.crt --key {TLS}/host.key"
+            assert "pg_up 1" in site.lab.said(host, f"curl -s {login} https://{host}:{port}/metrics")
         files = "runuser -u postgres -- pgbackrest --repo=1"
         [full] = site.lab.said(host, f"{files} repo-ls backup/orders --filter=F$").split()
         site.lab.said(host, f"{files} repo-rm backup/orders/{full}/bundle/1")

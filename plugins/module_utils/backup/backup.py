@@ -8,7 +8,9 @@ Module pgbackrest_backup and the program of role backup share this code.
 
 from __future__ import annotations
 
+import calendar
 import functools
+import re
 import time
 import typing as t
 from dataclasses import dataclass, replace
@@ -31,8 +33,10 @@ BEFORE_CHECKPOINT = "does not match pg_control timeline"
 #: pgBackRest names a backup by the local time, and refuses a name that is not later than the last one. Backups that a
 #: person takes have the host's time zone, so these have it, too.
 LOCAL_TIME = {"TZ": ":/etc/localtime"}
-#: The error for such a name. When summer time ends, it passes soon.
+#: The error for such a name: summer time has ended, or a host further east took the last backup.
 NOT_LATER = "is not later than latest backup label"
+#: POSIX allows no time zone that is further from UTC.
+MOST_HOURS = 24
 
 
 @dataclass(frozen=True)
@@ -98,8 +102,12 @@ def _take_once(
         except CommandFailed as error:
             if not passes(error) or deadline.expired():
                 raise
-            # The next name is later only after a while, and each try may begin with a checkpoint.
-            sleep(60.0 if NOT_LATER in error.stderr_tail else 1.0)
+            zone = zone_after(error.stderr_tail.partition(NOT_LATER)[2], time.time())
+            if zone and zone != local.env["TZ"]:
+                local = replace(local, env={**local.env, "TZ": zone})
+            else:
+                # Each try may begin with a checkpoint.
+                sleep(60.0 if NOT_LATER in error.stderr_tail else 1.0)
     new = [backup for backup in client.info(repo).backups_of(repo) if backup.label not in labels]
     if not new:
         raise UnknownError(
@@ -109,6 +117,14 @@ def _take_once(
         )
     warnings = tuple(line.split("WARN:", 1)[1].strip() for line in done.stderr.splitlines() if "WARN:" in line)
     return Taken(new[-1], round(done.seconds, 3), round(waited, 3), warnings, done.stdout)
+
+
+def zone_after(label: str, now: float) -> str:
+    """The value of TZ in which a new name is later than this label. Empty if there is none."""
+    times = [calendar.timegm(time.strptime(one, "%Y%m%d-%H%M%S")) for one in re.findall(r"\d{8}-\d{6}", label)]
+    hours = int((max(times, default=0) - now) // 3600) + 1
+    # POSIX counts hours to the west.
+    return f"ZONE{-hours:+d}" if abs(hours) <= MOST_HOURS else ""
 
 
 def passes(error: CommandFailed) -> bool:

@@ -370,9 +370,9 @@ def advice(
     """Return the playbook to run next, and its variables. None: all checks have passed."""
     if not wrong:
         return None, {}
-    if window is not None and not window["windows"]:
-        return "backup", {}
     names, codes = {one.name for one in wrong}, {one.code for one in wrong}
+    if window is not None and not window["windows"] and "unreadable" not in codes:
+        return "backup", {}
     # A fault of the members comes before a fault of the repositories.
     can_refill = MEMBERS not in codes and (
         _repository_is_back(wrong, window) or ("wal_gap" in codes and _gap_is_recent(cluster, window))

@@ -13,13 +13,18 @@ __monitoring_collectors: >-
   {{ __monitoring_exporter.stdout | default('') | regex_findall('(\w+)\s+collector\s+\(default:\s+enabled\)') }}
 # What the exporter connects to: on members, the local socket; on observers, the gateway, as the probe's role.
 __monitoring_source: "{{ __monitoring_source_of_member if __monitoring_is_member else __monitoring_source_of_observer }}"
-__monitoring_source_of_observer: "postgresql://{{ resilience_host.logins.probe | urlencode }}:\
-  {{ resilience_probe_password | urlencode | replace('/', '%2F') }}@{{ __monitoring_gateway.place }}:\
+__monitoring_source_of_observer: "postgresql://{{ resilience_host.logins.probe | urlencode }}\
+  @{{ __monitoring_gateway.place }}:\
   {{ __monitoring_gateway.port }}/{{ resilience_probe_database | urlencode }}\
   ?sslmode=verify-full&connect_timeout=2&sslrootcert={{ resilience_host.tls.ca }}"
-__monitoring_source_of_member: "postgresql://{{ resilience_host.logins.monitor | urlencode }}:\
-  {{ resilience_monitor_password | urlencode | replace('/', '%2F') }}@/postgres\
+__monitoring_source_of_member: "postgresql://{{ resilience_host.logins.monitor | urlencode }}@/postgres\
   ?host=/var/run/postgresql&connect_timeout=2&search_path=pg_catalog&port={{ resilience_postgresql_port }}"
+# Not in the address: the exporter cannot read one with a space, and then writes it to its log.
+__monitoring_passwords:
+  probe: |-
+    PGPASSWORD="{{ resilience_probe_password | ansible.builtin.regex_replace('(["$`\\])', '\\\1') }}"
+  monitor: |-
+    PGPASSWORD="{{ resilience_monitor_password | ansible.builtin.regex_replace('(["$`\\])', '\\\1') }}"
 # Configuration files of this host, with the unit that reads each one.
 __monitoring_files: >-
   {{ __monitoring_files_of_units + __monitoring_files_of_hosts
@@ -76,6 +81,7 @@ __monitoring_files_of_postgres:
     text: |
       # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
       DATA_SOURCE_NAME='{{ __monitoring_source }}'
+      {{ __monitoring_passwords['monitor' if __monitoring_is_member else 'probe'] }}
       ARGS='{{ __monitoring_args_postgres | join(' ') | format(monitoring_postgres_port, 'queries') }}'
 __monitoring_files_of_both:
   - dest: /etc/prometheus/resilience-transaction.yml
@@ -87,6 +93,7 @@ __monitoring_files_of_both:
     text: |
       # Written by role monitoring of fraiseql.resilience. The playbook site overwrites changes here.
       DATA_SOURCE_NAME='{{ __monitoring_source_of_observer }}'
+      {{ __monitoring_passwords.probe }}
       ARGS='{{ __monitoring_args_postgres | join(' ') | format(monitoring_postgres_port | int + 1, 'transaction') }}'
   - dest: /etc/systemd/system/prometheus-transaction-exporter.service
     unit: prometheus-transaction-exporter

@@ -13,6 +13,7 @@ import typing as t
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.backup import zone_after
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     CommandFailed,
@@ -173,3 +174,11 @@ def test_check_mode_does_not_wait() -> None:
     host = Host()
     host.busy_looks = 10**9
     assert host.act(state="awaited", wait=0.0, check_mode=True) == {"changed": False, "waited_seconds": 0.0}
+
+
+@pytest.mark.parametrize(
+    ("label", "zone"),
+    [("19700102-090000F", "ZONE-10"), ("19700101-120000F_19700101-153000I", "ZONE+8"), ("19700104-000000F", "")],
+)
+def test_a_backup_takes_the_time_zone_in_which_its_name_is_the_latest(label: str, zone: str) -> None:
+    assert zone_after(f" '{label}'", now=86400.0) == zone
