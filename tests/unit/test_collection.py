@@ -438,6 +438,7 @@ def test_destructive_playbooks_first_check_confirmation_and_approvals(name: str)
     assert f"{COLLECTION}.confirmation" in next(acts)
     # The observer checks an approval, so it is chosen first.
     reading = {f"{COLLECTION}.shell_info", f"{COLLECTION}.confirmation", "ansible.builtin.debug"}
+    reading.add("ansible.builtin.set_fact")
     assert f"{COLLECTION}.approval" in next(item for item in acts if reading.isdisjoint(item))
 
 

@@ -126,9 +126,8 @@ def refused(ended: subprocess.CompletedProcess[str], folder: Path) -> dict[str, 
     return error
 
 
-@pytest.mark.parametrize("name", ["rotate_repository_key", "retire_repository_key"])
-def test_a_cluster_without_a_repository_host_gets_an_error(tmp_path: Path, name: str) -> None:
-    ended = run(tmp_path, name, "-e", f"resilience_confirm={CLUSTER}", repositories="others")
+def test_a_cluster_without_a_repository_host_gets_an_error(tmp_path: Path) -> None:
+    ended = run(tmp_path, "lab_repair", "-e", f"resilience_confirm={CLUSTER}", repositories="others")
     error = refused(ended, tmp_path)
     assert error["error"] == "InputError" and "group repositories" in error["next_step"]
 

@@ -190,7 +190,8 @@ def test_an_approval_is_valid_until_its_operation_has_ended(office: Office) -> N
 def test_an_approval_that_another_observer_has_seen_used_is_refused(office: Office) -> None:
     request = office.ask()
     office.sign(request, "anna")
-    asked = [{"stdout_lines": [hashlib.sha256(request.read_bytes()).hexdigest(), "observer"]}, {}]
+    said = [hashlib.sha256(request.read_bytes()).hexdigest(), "observer"]
+    asked = [{"item": "observer", "stdout_lines": said}, {"item": "pg-a1"}]
     answer = office.run(resilience_approval=str(request), observer_answers=asked)
     assert "the approval was already used" in answer.stdout
 
