@@ -127,7 +127,9 @@ def refused(ended: subprocess.CompletedProcess[str], folder: Path) -> dict[str, 
 
 
 def test_a_cluster_without_a_repository_host_gets_an_error(tmp_path: Path) -> None:
-    ended = run(tmp_path, "lab_repair", "-e", f"resilience_confirm={CLUSTER}", repositories="others")
+    ended = run(
+        tmp_path, "runbooks.receiver_lost.respond", "-e", f"resilience_confirm={CLUSTER}", repositories="others"
+    )
     error = refused(ended, tmp_path)
     assert error["error"] == "InputError" and "group repositories" in error["next_step"]
 
