@@ -161,5 +161,5 @@ def refused(folder: Path, reason: str, variables: str, openbao: dict[str, str]) 
     said = run(folder, variables, **openbao).stdout
     assert "pg-a1 needs secrets that have no value: " in said, said
     assert reason in said, said
-    assert "Next: store each secret in Ansible Vault or OpenBao" in said and "changed=0" in said
+    assert "store each secret in Ansible Vault or OpenBao" in said and "changed=0" in said
     assert not (folder / "replication.pgpass").exists()

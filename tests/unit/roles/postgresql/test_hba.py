@@ -27,8 +27,9 @@ NEEDED = [
     ("resilience_replicator", REPLICATION, {OTHER, REPOSITORY}),
     ("resilience_replicator", "postgres", {OTHER}),
     ("resilience_replicator_b", REPLICATION, {OTHER, REPOSITORY}),
-    ("resilience_monitor", "postgres", {GATE, REPOSITORY, OBSERVER}),
-    ("resilience_monitor_b", "postgres", {GATE, REPOSITORY, OBSERVER}),
+    # The other member stands in for the only observer.
+    ("resilience_monitor", "postgres", {OTHER, GATE, REPOSITORY, OBSERVER}),
+    ("resilience_monitor_b", "postgres", {OTHER, GATE, REPOSITORY, OBSERVER}),
     ("resilience_monitor", "Shop", set()),
     ("resilience_lookup", "postgres", {GATE}),
     ("resilience_lookup_b", "postgres", {GATE}),
