@@ -271,7 +271,8 @@ def test_each_program_starts_after_a_boot_without_addresses(files: loopback.File
 
 def test_a_password_with_special_characters_reaches_the_exporter(files: loopback.Files) -> None:
     told = files[loopback.MEMBER]["/etc/default/prometheus-postgres-exporter"]
-    assert "postgresql://resilience_monitor:m%2F%3A%40%27@/postgres?host=/var/run/postgresql&" in told
+    assert "postgresql://resilience_monitor@/postgres?host=/var/run/postgresql&" in told
+    assert 'PGPASSWORD="m/:@\'"' in told.splitlines()
     assert loopback.OBSERVER in files[loopback.OBSERVER]["/etc/default/prometheus-postgres-exporter"]
     assert "/etc/default/prometheus-postgres-exporter" not in files[loopback.REPOSITORY]
 
