@@ -101,6 +101,8 @@ def _beside_primary(demand: Demand, end: Facts, now: float) -> tuple[Verdict, st
     own = f"repository 1 has WAL up to {end['last_segment']}"
     if not demand.primary_segment:
         return Verdict.UNKNOWN, f"{own}; no primary has reported its WAL"
+    if demand.primary_segment[:8] != end["last_segment"][:8]:
+        return Verdict.UNKNOWN, f"{own}; the primary writes {demand.primary_segment}, which is on another timeline"
     waiting = segment_number(demand.primary_segment) - segment_number(end["last_segment"]) - 1
     seconds = now - _moment(end["last_time"])
     late = waiting > SEGMENTS_ON_THEIR_WAY or (waiting > 0 and seconds > demand.wal_age_seconds)

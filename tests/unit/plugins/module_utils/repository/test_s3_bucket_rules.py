@@ -285,6 +285,12 @@ def test_the_first_repository_is_compared_with_the_primary(written: str, waited:
     assert [check.verdict.value for check in checks if check.name == "newest_wal"] == [verdict]
 
 
+def test_wal_of_an_abandoned_timeline_does_not_show_that_archiving_works() -> None:
+    """After a restore to an earlier time, the primary writes segments with lower numbers than the archive has."""
+    demand = Demand(30, "pgbackrest/", repo=1, primary_segment="000000020000000000000050")
+    assert judged(demand=demand)["newest_wal"][0] == "unknown"
+
+
 def test_without_the_first_repository_missing_wal_is_unknown() -> None:
     assert judged(window=edited(timelines=WINDOW["timelines"][1:]))["newest_wal"][0] == "unknown"
 
