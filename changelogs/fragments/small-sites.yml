@@ -26,6 +26,7 @@ minor_changes:
   - site - accepts Ubuntu 24.04, which is not yet tested, and refuses systems other than that and Debian 12 and 13 before the first change.
   - monitoring - a receiver without ``severities`` gets all alerts. A receiver of mail needs only ``to`` if the observer has a relay.
 bugfixes:
+  - restore - without a gateway, clients cannot commit before the restored member has reached its target.
   - backup - a host takes a full backup also after a host in a time zone further east.
   - monitoring - the PostgreSQL exporter logs in with a password that has a space, and no longer writes it to its log.
   - backup - takes a full backup if the newest one has failed a verification on the same host.

@@ -27,6 +27,12 @@ options:
   target_lsn:
     description: WAL position (LSN) that the recovery must reach. The module fails if the recovery ended before it.
     type: str
+  direct_clients:
+    description: >-
+      Whether clients connect without a gateway, so that the fence does not stop them. The member then has no TCP port
+      until it has reached its target, and is restarted.
+    type: bool
+    default: false
   standby:
     description: >-
       Whether the member is a standby from the same backup as a member that returned RV(checkpoint_lsn). It replays WAL
@@ -146,12 +152,16 @@ def read_member(path: str) -> replay.Member:
     return replay.Member(log_file=server_log.path_of(facts), **{name: facts[name] for name in names})
 
 
-def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) -> dict[str, t.Any]:
+def end_recovery(
+    member: replay.Member, target_lsn: str | None, timeout: float, *, direct_clients: bool = False
+) -> dict[str, t.Any]:
     """Start the member, wait for the end of its recovery, and check where the recovery ended.
 
     :raises UnknownError: the recovery did not end in time, or ended before ``target_lsn``.
     """
     begin = clock.monotonic_ns()
+    if direct_clients:
+        replay.keep_clients_out(member, run=run)
     started, low_setting = replay.recover(member, timeout=timeout, run=run)
     seen = clock.monotonic_ns()
     timeline = replay.timeline(member, run=run)
@@ -186,7 +196,8 @@ def end_recovery(member: replay.Member, target_lsn: str | None, timeout: float) 
     checkpoint = replay.with_hot_standby_again(member, timeout=timeout, run=run)
     # Only now may clients commit: until here, the same restore can run again and loses none of their rows.
     unfenced, _proof = fencing.undo_host(vars(member), check_mode=False, run=run)
-    changed = started or bool(forgotten) or unfenced
+    opened = direct_clients and replay.let_clients_in(member, timeout=timeout, run=run)
+    changed = started or bool(forgotten) or unfenced or opened
     return {**result, "changed": changed, "forgotten": forgotten, "checkpoint_lsn": checkpoint}
 
 
@@ -195,6 +206,7 @@ def main() -> None:
     module = AnsibleModule(
         argument_spec={
             "target_lsn": {"type": "str"},
+            "direct_clients": {"type": "bool", "default": False},
             "standby": {"type": "bool", "default": False},
             "timeout": {"type": "float", "default": 3600},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
@@ -211,7 +223,8 @@ def main() -> None:
         if module.params["standby"]:
             replay.pass_checkpoint(member, module.params["target_lsn"], timeout=module.params["timeout"], run=run)
             module.exit_json(changed=True)
-        result = end_recovery(member, module.params["target_lsn"], module.params["timeout"])
+        given = module.params
+        result = end_recovery(member, given["target_lsn"], given["timeout"], direct_clients=given["direct_clients"])
     except ResilienceError as error:
         module.fail_json(**error.as_result())
     module.exit_json(**result)

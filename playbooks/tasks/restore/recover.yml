@@ -10,6 +10,7 @@
 - name: restore | recover | Wait until recovery has reached the restore target
   fraiseql.resilience.recovery_end:
     target_lsn: "{{ restore.target if restore.type == 'lsn' else delivered.require_lsn | default(omit, true) }}"
+    direct_clients: "{{ resilience_layout.gateways | length == 0 }}"
   delegate_to: "{{ restore.member }}"
   register: recovery
 

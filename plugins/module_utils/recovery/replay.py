@@ -182,9 +182,7 @@ def with_hot_standby_again(member: Member, *, timeout: float, run: Runner) -> st
     server = _server(member, run)
     if server.value("SHOW hot_standby") == "on":
         return None
-    log = _log(member, run)
-    run(["systemctl", "restart", member.unit], timeout=UNIT_SECONDS)
-    await_end(member, timeout=timeout, run=run, log=log)
+    _restart(member, timeout, run)
     return server.value("SELECT checkpoint_lsn FROM pg_control_checkpoint()")
 
 
@@ -234,6 +232,20 @@ def timeline(member: Member, *, run: Runner) -> int:
     return int(_server(member, run).value(statement))
 
 
+def keep_clients_out(member: Member, *, run: Runner) -> None:
+    """Let a stopped member start without a TCP port, until :func:`forget_target` and :func:`let_clients_in`."""
+    if not is_started(member, run=run):
+        _set(member, {"listen_addresses": ""})
+
+
+def let_clients_in(member: Member, *, timeout: float, run: Runner) -> bool:
+    """Restart a recovered member that has no TCP port. Returns whether it had none."""
+    closed = not _server(member, run).value("SHOW listen_addresses")
+    if closed:
+        _restart(member, timeout, run)
+    return closed
+
+
 def forget_target(member: Member, *, run: Runner) -> list[str]:
     """Remove the recovery's settings from postgresql.auto.conf. Returns their names.
 
@@ -243,7 +255,11 @@ def forget_target(member: Member, *, run: Runner) -> list[str]:
     server = _server(member, run)
     left = server.value(LEFT_SETTINGS).split()
     for name in left:
-        server.value(f"ALTER SYSTEM RESET {name}")
+        if name == "listen_addresses":
+            # RESET would also remove a value that the owner has set with ALTER SYSTEM.
+            _unset(member, name, "")
+        else:
+            server.value(f"ALTER SYSTEM RESET {name}")
     if left:
         server.value("SELECT pg_reload_conf()")
     return left
@@ -279,6 +295,17 @@ def _set(member: Member, settings: t.Mapping[str, str]) -> None:
     file = Path(member.data_dir) / "postgresql.auto.conf"
     added = "".join(f"{name} = '{value}'\n" for name, value in settings.items())
     owned_files.write(file, (owned_files.read(file) or "") + added, mode=0o600)
+
+
+def _unset(member: Member, name: str, value: str) -> None:
+    file = Path(member.data_dir) / "postgresql.auto.conf"
+    owned_files.write(file, (owned_files.read(file) or "").replace(f"{name} = '{value}'\n", ""), mode=0o600)
+
+
+def _restart(member: Member, timeout: float, run: Runner) -> None:
+    log = _log(member, run)
+    run(["systemctl", "restart", member.unit], timeout=UNIT_SECONDS)
+    await_end(member, timeout=timeout, run=run, log=log)
 
 
 def _state(member: Member, run: Runner) -> str | None:

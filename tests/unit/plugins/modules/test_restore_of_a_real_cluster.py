@@ -326,3 +326,25 @@ def test_a_file_that_a_backup_cannot_read_is_named_with_one_next_step(site: Site
     [reason] = [check["reason"] for check in line["checks"]]
     assert "of_root" in reason and "Next:" not in reason and not reason.endswith(".")
     assert line["verdict"] == "failed" and line["next_step"]
+
+
+def test_direct_clients_reach_a_member_only_after_its_target_was_checked(site: Site) -> None:
+    own = "127.{}.{}.1".format(*os.urandom(2))
+    site.cluster.sql(f"ALTER SYSTEM SET listen_addresses = '{own}'")
+    site.cluster.backup(1, "full")
+    site.cluster.sql("SELECT pg_sleep_until(date_trunc('second', now()) + interval '1 s')")
+    moment = site.note("kept")
+    site.note("given up")
+    found = site.window("time", moment, repo=1)["target"]
+    site.cluster.control("data", "stop")
+    site.restore(restore.Request("time", moment, False, found["timeline"], 1, found["set"], keep=False))
+
+    with pytest.raises(UnknownError, match="before its target"):
+        recovery_end.end_recovery(site.member(), "FF/0", 120, direct_clients=True)
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection((own, site.cluster.port))
+
+    assert recovery_end.end_recovery(site.member(), None, 120, direct_clients=True)["changed"]
+    socket.create_connection((own, site.cluster.port)).close()
+    assert site.notes() == "kept"
+    assert not recovery_end.end_recovery(site.member(), None, 120, direct_clients=True)["changed"]
