@@ -119,6 +119,7 @@ def test_a_member_is_the_repository_host_and_the_only_observer_is_lost(built: Pa
 
 
 def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path) -> None:
+    """On two cores, run this alone: beside the lab of three hosts, logins time out and ``status`` does not pass."""
     near, far = (*HOSTS[:2], HELPERS[0]), HOSTS[2]
     with rented(named("growing"), built, *near, far) as site:
         site.init(near[0])
