@@ -36,6 +36,16 @@ def test_recovery_must_reach_the_wal_that_an_earlier_run_has_copied(tmp_path: Pa
     assert states == ["measured", "taken", "delivered", "set_aside"], "WAL is removed only after a member has it"
 
 
+@pytest.mark.parametrize(("gateways", "direct"), [([], True), (["observer"], False)])
+def test_without_a_gateway_the_member_itself_keeps_clients_out(
+    tmp_path: Path, gateways: list[str], direct: bool
+) -> None:
+    hosts = Simulation(tmp_path, ANSWERS, groups={"gateways": gateways})
+    known = {"restore": {"type": "default", "target": "", "member": "pg-a1"}, "received": {}, "delivered": {}}
+    run = hosts.tasks("tasks/restore/recover.yml", **known)
+    assert run.given("recovery_end", "direct_clients") == [direct], run.said
+
+
 def test_the_member_remembers_where_the_wal_of_the_receiver_ends(tmp_path: Path) -> None:
     hosts = Simulation(tmp_path, {"received_wal state=taken": {"packed": "WAL", "require_lsn": "0/9"}})
     known = {"restore": {"type": "default", "member": "pg-a1"}, "window": {"target": TARGET}, "repository": "repo-a"}

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import socket
+import sys
 import time
 import typing as t
 
@@ -328,7 +329,9 @@ def test_a_file_that_a_backup_cannot_read_is_named_with_one_next_step(site: Site
     assert line["verdict"] == "failed" and line["next_step"]
 
 
-def test_direct_clients_reach_a_member_only_after_its_target_was_checked(site: Site) -> None:
+def test_direct_clients_reach_a_member_only_after_its_target_was_checked(
+    site: Site, monkeypatch: pytest.MonkeyPatch
+) -> None:
     own = "127.{}.{}.1".format(*os.urandom(2))
     site.cluster.sql(f"ALTER SYSTEM SET listen_addresses = '{own}'")
     site.cluster.backup(1, "full")
@@ -341,6 +344,12 @@ def test_direct_clients_reach_a_member_only_after_its_target_was_checked(site: S
 
     with pytest.raises(UnknownError, match="before its target"):
         recovery_end.end_recovery(site.member(), "FF/0", 120, direct_clients=True)
+    with pytest.raises(ConnectionRefusedError):
+        socket.create_connection((own, site.cluster.port))
+
+    with monkeypatch.context() as killed, pytest.raises(SystemExit):
+        killed.setattr(replay, "let_clients_in", lambda *_args, **_options: sys.exit())
+        recovery_end.end_recovery(site.member(), None, 120, direct_clients=True)
     with pytest.raises(ConnectionRefusedError):
         socket.create_connection((own, site.cluster.port))
 
