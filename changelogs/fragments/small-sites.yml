@@ -36,4 +36,5 @@ bugfixes:
   - monitoring - mail reaches a relay without TLS, on the loopback address or with ``require_tls`` set to false.
   - monitoring - the role asks the PostgreSQL exporter for its collectors. Versions 0.12 to 0.15 do not know some that the role named.
   - gateway - PgBouncer 1.21 to 1.23 keep the statements that drivers prepare.
+  - verification, health - a timer whose job is running no longer fails ``site`` or the health check with "no next run".
   - adoption_undo - stops the timers of backups and restore tests.

@@ -126,6 +126,9 @@ def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path)
         site.fill_in()
         site.edit(site.inventory, {"postgresql_peer_networks: []": f"postgresql_peer_networks: [{site.subnet}]"})
         site.succeed("site")
+        with running_job(site, near[0], "resilience-verify@quick-1"):
+            site.set(verification_nice=11)
+            site.succeed("site")
         failed = []
         for members in (near[:2], near, (*near, far)):
             site.regroup({"members": members, "gateways": members, "etcd": near * (len(members) > 2)}, {far: "far"})
@@ -136,6 +139,21 @@ def test_a_single_server_grows_to_two_regions_while_a_client_writes(built: Path)
             failed.append(writer.failed())
             site.succeed("status")
         assert failed == [0, 0, 0]
+
+
+@contextlib.contextmanager
+def running_job(site: SmallSite, host: str, name: str) -> t.Iterator[None]:
+    """Let a timer start its job now. The job does not end before the block does."""
+    timer, job = (f"/run/systemd/system/{name}.{kind}.d" for kind in ("timer", "service"))
+    wait = f"[Service]\nExecStartPre=/bin/sh -c 'while test -e {job}; do sleep 1; done'"
+    for folder, text in ((timer, "[Timer]\nOnActiveSec=1\nRandomizedDelaySec=0\nAccuracySec=1"), (job, wait)):
+        site.lab.said(host, f"mkdir {folder} && echo %s >{folder}/test.conf", text)
+    site.lab.said(host, f"systemctl daemon-reload && systemctl restart {name}.timer")
+    state = f"systemctl show --property=SubState --value {name}.timer"
+    assert eventually(lambda: site.lab.said(host, state) == "running", seconds=60)
+    yield
+    assert site.lab.said(host, state) == "running"
+    site.lab.said(host, f"rm -r {timer} {job} && systemctl daemon-reload")
 
 
 def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_property: Record) -> None:

@@ -127,15 +127,15 @@ class Certificates:
 
 
 def timers(names: t.Sequence[str], run: Runner) -> list[Timer]:
-    asked = ["Id", "LoadState", "ActiveState", "Unit", "NextElapseUSecRealtime", "NextElapseUSecMonotonic"]
-    shown = _shown(names, asked, run)
+    shown = _shown(names, ["Id", "LoadState", "ActiveState", "SubState", "Unit"], run)
     results = _shown([one.get("Unit", "") for one in shown], ["Id", "Result"], run)
     return [
         Timer(
             name=name,
             loaded=one.get("LoadState") == "loaded",
             active=one.get("ActiveState") == "active",
-            due=any(one.get(key) not in {None, "", "infinity"} for key in asked[-2:]),
+            # systemd computes the next run only when the present one has ended.
+            due=one.get("SubState") in {"waiting", "running"},
             result=result.get("Result", "nothing"),
         )
         for name, one, result in zip(names, shown, results, strict=True)

@@ -95,15 +95,15 @@ def test_a_replaced_certificate_is_read_again(tmp_path: Path) -> None:
         certificates.look()
 
 
-def test_timers_and_the_results_of_their_services() -> None:
+@pytest.mark.parametrize(("state", "due"), [("waiting", True), ("running", True), ("elapsed", False)])
+def test_timers_and_the_results_of_their_services(state: str, due: bool) -> None:
     systemd = Said(
-        "Id=a.timer\nLoadState=loaded\nActiveState=active\nUnit=a.service\nNextElapseUSecRealtime=Fri 2026-11-27\n"
-        "NextElapseUSecMonotonic=infinity\n\n"
-        "Id=b.timer\nLoadState=not-found\nActiveState=inactive\nNextElapseUSecRealtime=\nNextElapseUSecMonotonic=\n",
+        f"Id=a.timer\nLoadState=loaded\nActiveState=active\nSubState={state}\nUnit=a.service\n\n"
+        "Id=b.timer\nLoadState=not-found\nActiveState=inactive\nSubState=dead\n",
         "Id=a.service\nResult=exit-code\n\nId=-.nothing\n",
     )
     first, second = host_facts.timers(["a.timer", "b.timer"], systemd)
-    assert (first.loaded, first.active, first.due, first.result) == (True, True, True, "exit-code")
+    assert (first.loaded, first.active, first.due, first.result) == (True, True, due, "exit-code")
     assert (second.loaded, second.active, second.due) == (False, False, False)
     assert systemd.asked[1][-2:] == ["a.service", "-.nothing"]
 
