@@ -37,4 +37,5 @@ bugfixes:
   - monitoring - the role asks the PostgreSQL exporter for its collectors. Versions 0.12 to 0.15 do not know some that the role named.
   - gateway - PgBouncer 1.21 to 1.23 keep the statements that drivers prepare.
   - verification, health - a timer whose job is running no longer fails ``site`` or the health check with "no next run".
+  - status, rejoin - a standby that has just replayed a WAL switch is no longer reported as ahead of its primary.
   - adoption_undo - stops the timers of backups and restore tests.

@@ -50,7 +50,8 @@ LOGIN_REFUSED = re.compile(
 #: One query for everything, so that all facts of a member are from the same moment. The keys are the fields of
 #: :class:`topology_rules.Member`. The control file of a standby without a primary has the timeline of the last restart
 #: point, which may be minutes old. The names of its WAL files have the newest timeline. A standby asks an idle
-#: primary for a message after half of wal_receiver_timeout.
+#: primary for a message after half of wal_receiver_timeout. After a WAL switch, it reports the end of the segment as
+#: replayed before the primary has sent or flushed it, so only the insert position tells whether it is ahead.
 READING = """
 SELECT json_build_object(
   'in_recovery', in_recovery,
@@ -90,7 +91,7 @@ SELECT json_build_object(
        'max_locks_per_transaction')),
   'senders', (SELECT coalesce(json_agg(json_build_object(
       'name', application_name, 'state', state, 'sync_state', sync_state,
-      'ahead', state = 'streaming' AND replay_lsn > sent_lsn,
+      'ahead', CASE WHEN NOT in_recovery THEN state = 'streaming' AND replay_lsn > pg_current_wal_insert_lsn() END,
       'flushed_lsn', flush_lsn, 'replayed_lsn', replay_lsn, 'lag_seconds', extract(epoch FROM replay_lag))), '[]')
       FROM pg_stat_replication),
   'slots', (SELECT coalesce(json_agg(json_build_object('name', slot_name, 'active', active, 'wal_status', wal_status,
