@@ -119,7 +119,7 @@ class SmallSite:
             f"Host {host}\n HostName {self.lab.variable(host, 'ansible_host')}\n User root\n"
             f" IdentityFile {self.lab.directory}/ssh/id_ed25519\n"
             f" UserKnownHostsFile {self.lab.directory}/ssh/known_hosts\n"
-            for host in HOSTS + HELPERS
+            for host in (*HOSTS, *HELPERS, STORE)
         ]
         (self.home / "ssh_config").write_text("".join(entries), encoding="utf-8")
         if tarball:
