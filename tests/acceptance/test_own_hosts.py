@@ -157,7 +157,7 @@ def check_abort(site: SmallSite) -> None:
 def test_every_fault_ends_by_itself_when_the_playbook_is_killed(built: Path, record_property: Record) -> None:
     seed = random.randrange(10**6)
     record_property("seed", seed)
-    chance, left, blocked = random.Random(seed), [], []
+    chance, left, hits, blocked, fenced = random.Random(seed), [], 0, [], []
     with rented(named("killed"), built, *HOSTS, OBSERVER, SPARE) as site:
         settle(site, resilience_monitoring=False)
         allow(site)
@@ -167,13 +167,17 @@ def test_every_fault_ends_by_itself_when_the_playbook_is_killed(built: Path, rec
             scenario, after = SCENARIOS[1:][number % 7], chance.uniform(3, 3 + LIMIT)
             kill_drill(site, scenario, after)
             deadline = time.monotonic() + LIMIT + 5
+            hits += bool(faults_left(site))
             if not eventually(lambda: not faults_left(site), seconds=deadline - time.monotonic()):
                 left += [f"{scenario} after {after:.1f} s: {one}" for one in faults_left(site)]
             if not eventually(lambda: clients_write(site), seconds=15):
                 blocked.append(f"{scenario} after {after:.1f} s")
-            print(number, scenario, f"{after:.1f}", left, blocked, flush=True)
+            fenced += [f"{scenario} after {after:.1f} s: {host}" for host in HOSTS if not site.lab.answers(host)]
+            print(number, scenario, f"{after:.1f}", hits, left, blocked, fenced, flush=True)
             repair(site)
     record_property("kills", KILLS)
     record_property("faults_left", len(left))
     record_property("needed_a_person", "\n".join(blocked))
-    assert left == []
+    record_property("killed_during_a_fault", hits)
+    record_property("switched_off_by_a_fence", "\n".join(fenced))
+    assert left == [] and hits >= KILLS / 4
