@@ -22,7 +22,7 @@ import yaml
 from lab_hosts import eventually
 from labs import PLAYBOOK, TOP
 from measured import measured
-from small_site import CLUSTER, HOSTS, MAIL, SmallSite, named, rented
+from small_site import CLUSTER, HOSTS, MAIL, SmallSite, begin, named, rented
 
 Record = t.Callable[[str, object], None]
 OBSERVER, SPARE = "observer", "repo-a"
@@ -102,14 +102,28 @@ def test_each_allowed_drill_passes_and_counts_as_proof(built: Path, record_prope
         assert {one["scenario"] for one in status["disasters"] if one["verdict"] == "passed"} == set(SCENARIOS)
 
 
+@pytest.mark.parametrize("count", [2, 3])
+def test_a_small_layout_is_drilled_although_its_members_have_every_function(built: Path, count: int) -> None:
+    """The layouts of the quick start, without a fence agent. With three hosts, Patroni promotes."""
+    with rented(named(f"drilled{count}"), built, *HOSTS[:count]) as site:
+        site.unmark(*HOSTS[:count])
+        begin(site, *HOSTS[:count])
+        allow(site)
+        for scenario in ("primary_host_lost", "primary_crash", "standby_lost", "gateway_down", "store_unreachable"):
+            drilled(site, scenario)
+
+
 def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT) -> None:
-    """Kill all processes of the playbook at once, as the death of the control node does."""
+    """Kill all processes of the playbook at once, as the death of the control node does.
+
+    :param after: seconds since the playbook began to inject the fault.
+    """
     log = site.home / "commands.log"
-    begin = log.stat().st_size
+    start = log.stat().st_size
     with site.started("drill", confirm=CLUSTER, scenario=scenario, drill_max_outage_seconds=limit) as process:
-        ready = b"Let the probe clients write for some seconds before"
-        assert eventually(lambda: ready in log.read_bytes()[begin:] or process.poll() is not None, seconds=600)
-        assert process.poll() is None, log.read_bytes()[begin:].decode()[-3000:]
+        ready = b"Inject a fault that the host ends by itself"
+        assert eventually(lambda: ready in log.read_bytes()[start:] or process.poll() is not None, seconds=600)
+        assert process.poll() is None, log.read_bytes()[start:].decode()[-3000:]
         with contextlib.suppress(psutil.TimeoutExpired, psutil.NoSuchProcess):
             psutil.Process(process.pid).wait(after)
         with contextlib.suppress(psutil.NoSuchProcess):
@@ -146,7 +160,7 @@ def repair(site: SmallSite) -> None:
 
 
 def check_abort(site: SmallSite) -> None:
-    kill_drill(site, "store_unreachable", 20, limit=600)
+    kill_drill(site, "store_unreachable", 15, limit=600)
     assert faults_left(site)
     refused(site, "another drill runs")
     site.run("drill", confirm=CLUSTER, drill_mode="abort")
@@ -164,7 +178,7 @@ def test_every_fault_ends_by_itself_when_the_playbook_is_killed(built: Path, rec
         site.succeed("verify")
         check_abort(site)
         for number in range(KILLS):
-            scenario, after = SCENARIOS[1:][number % 7], chance.uniform(3, 3 + LIMIT)
+            scenario, after = SCENARIOS[1:][number % 7], chance.uniform(0, LIMIT)
             kill_drill(site, scenario, after)
             deadline = time.monotonic() + LIMIT + 5
             hits += bool(faults_left(site))
