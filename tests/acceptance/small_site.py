@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import contextlib
 import difflib
+import functools
 import json
 import os
 import shlex
@@ -66,8 +67,9 @@ class SmallSite:
     release: str = "trixie"
     more: t.Mapping[str, t.Any] = field(default_factory=dict)
 
-    @property
+    @functools.cached_property
     def lab(self) -> Lab:
+        """A new one takes seconds to read its inventory, so it is kept until :meth:`play_lab` changes that."""
         return Lab(FOLDER / self.name)
 
     @property
@@ -86,6 +88,7 @@ class SmallSite:
     def play_lab(self, playbook: str, **more: t.Any) -> None:
         own = {"lab_name": self.name, "lab_subnet": self.subnet, "lab_directory": str(self.lab.directory)}
         own |= {"lab_debian_release": self.release, "lab_compile_once": True, **self.more}
+        del vars(self)["lab"]
         play(playbook, "localhost,", {**own, **more})
 
     def rent(self, *hosts: str) -> None:
