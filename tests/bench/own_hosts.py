@@ -45,6 +45,7 @@ def recorded(_bench: Bench) -> Samples:
         found["own_host_drills_passed"] = drills
     if left := numbers("faults_left"):
         found["own_host_faults_left"] = sum(left)
+        found["own_host_kills_without_primary"] = sum(len(row.get("needed_a_person", ())) for row in rows)
     if not found:
         raise RoundFailed('run make acceptance ONLY="foreign_clusters or own_hosts" first')
     return found
