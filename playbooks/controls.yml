@@ -63,6 +63,15 @@
       vars: &wanted
         wanted: "{{ resilience_controls | default(controls.keys() | list) }}"
 
+    - name: Check that commits wait for a standby, if a control cancels that wait
+      fraiseql.resilience.require:
+        that: "'cancelled_wait' not in wanted or resilience_layout.hosts[cluster.primary].quorum.needed > 0"
+        message: >-
+          The control cancelled_wait needs commits that wait for a standby, but no commit on {{ cluster.primary }} does. No fault was injected
+        next_step: move the primary to its home region with the playbook failback, or name only other controls in resilience_controls
+        changed: true
+      vars: *wanted
+
     - name: Inject each fault and run the check that must find it
       ansible.builtin.include_tasks: practice/tasks/control.yml
       loop: "{{ wanted }}"

@@ -37,7 +37,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundl
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.hash_chain import canonical
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe import objectives_rules
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, spent
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice, changes, spent
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.actions import documented
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current, html, summary, trust
 
@@ -282,6 +282,9 @@ class ActionModule(ActionBase):
         table = summary.table(rows)
         path = summary.write(Path(given["directory"]).absolute(), given["cluster"], rows, signer, run)
         current.needs_copy(path)
+        # The end of this run is read as the end of its drills.
+        if any(row.began for row in rows):
+            changes.note()
         answer = {
             "changed": True,
             "path": str(path),

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 import slow_series
 from following import staged
 from rounds import Bench, region_diverged
@@ -27,6 +28,21 @@ def test_a_region_that_was_20_segments_ahead_returns_and_all_rows_are_kept(bench
 
 def test_each_check_finds_its_fault(bench: Bench) -> None:
     bench.play("controls")
+
+
+def test_no_control_starts_if_no_commit_waits_for_a_standby(bench: Bench) -> None:
+    with staged(bench.lab, bench.folder, at_home=True) as scene:
+        bench.play("switchover", "-e", f"resilience_candidate={scene.names['far']}")
+        said, _began = bench.play("controls", may_fail=True)
+        bench.play("failback")
+    assert "cancelled_wait needs" in said and "Inject the fault that" not in said
+
+
+@pytest.mark.parametrize("scenario", ["standby_lost", "gateway_down", "primary_crash"])
+def test_a_drill_by_hand_proves_a_recovery_while_its_fault_lasts(bench: Bench, scenario: str) -> None:
+    with staged(bench.lab, bench.folder, at_home=True):
+        bench.play("drill", "-e", "resilience_drill_mode=hand", scenario=scenario)
+    assert "recovered_while_the_fault_lasted" in [check["name"] for check in bench.report(scenario)[0]["checks"]]
 
 
 def test_an_incident_escalates_and_its_review_tells_what_was_done(bench: Bench) -> None:

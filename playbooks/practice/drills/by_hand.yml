@@ -44,7 +44,7 @@
       when: resilience_restore_target is defined
 
     - name: Judge the drill and sign its evidence
-      ansible.builtin.include_tasks: ../../tasks/common/judge.yml
+      ansible.builtin.include_tasks: ../tasks/judge_drill.yml
       vars:
         expected: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).drill }}"
         outage_expected: "{{ expected.outage }}"
@@ -55,4 +55,4 @@
         cut: >-
           {{ {'lsn': recovery.ended_at.lsn, 'timeline': recovery.ended_at.parent, 'new_timeline': recovery.timeline, 'inclusive': false}
              if resilience_restore_target is defined else '' }}
-        not_tested: "{{ expected.not_tested }}"
+        drill_not_tested: "{{ expected.not_tested }}"

@@ -68,6 +68,11 @@
       vars:
         faulty: "{{ injected | map(attribute='host') | unique }}"
 
+    # Commands by hand record no phases.
+    - name: Record when every member streamed again
+      ansible.builtin.include_tasks: ../../tasks/common/await_redundancy.yml
+      when: resilience_drill_mode | default('') == 'hand' and 't9' in drill_plan.deadlines
+
     - name: Judge the drill and sign its evidence
       ansible.builtin.include_tasks: ../tasks/judge_drill.yml
       vars:

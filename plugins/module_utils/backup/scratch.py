@@ -24,7 +24,7 @@ import typing as t
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk, owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner, leashed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, RefusedError
@@ -68,9 +68,7 @@ class Place:
     superuser: str = "postgres"
 
     def free_bytes(self) -> int:
-        existing = next(path for path in (self.root, *self.root.parents) if path.exists())
-        room = os.statvfs(existing)
-        return room.f_bavail * room.f_frsize
+        return disk.free_bytes(self.root)
 
 
 @dataclass(frozen=True)

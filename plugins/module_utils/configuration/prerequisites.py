@@ -15,7 +15,6 @@ import hashlib
 import hmac
 import http.client
 import re
-import shutil
 import smtplib
 import socket
 import ssl
@@ -24,6 +23,8 @@ from datetime import datetime, timezone
 from functools import partial
 from pathlib import Path
 from urllib.parse import quote, urlencode, urlsplit
+
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk
 
 Options = t.Mapping[str, t.Any]
 
@@ -66,8 +67,7 @@ def of_port(host: str, port: int, variable: str) -> str:
 
 
 def of_space(path: str, least: int) -> str:
-    existing = next(one for one in (Path(path), *Path(path).parents) if one.exists())
-    free = shutil.disk_usage(existing).free
+    free = disk.free_bytes(Path(path))
     if free >= least:
         return ""
     return f"{path} has {free >> 20} MiB of free space, and needs {least >> 20} MiB. Enlarge or mount its disk"

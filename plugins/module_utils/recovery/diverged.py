@@ -21,7 +21,7 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts import Accounts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import identifier, literal
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk, owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     CommandError,
@@ -127,7 +127,7 @@ def demand_room(member: t.Mapping[str, t.Any], fork_lsn: str | None, *, run: Run
     :raises RefusedError: the disk has not enough room.
     """
     needed = sum(path.stat().st_size for path in segments(member, controldata_facts.read(member, run=run), fork_lsn))
-    free = shutil.disk_usage(FOLDER.parent).free
+    free = disk.free_bytes(FOLDER)
     if needed > free:
         raise RefusedError(
             f"the disk of {member['name']} has no room for a copy of the WAL that only this member has",

@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import os
-import shutil
 import typing as t
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
@@ -40,7 +40,7 @@ def facts(member: t.Mapping[str, t.Any], *, run: Runner) -> dict[str, t.Any]:
         "control": _control(member, run),
         "signals": [name for name in SIGNALS if (data_dir / name).exists()],
         "data_dir": str(data_dir),
-        "free_bytes": shutil.disk_usage(_existing(data_dir)).free,
+        "free_bytes": disk.free_bytes(data_dir),
         "left_over": {
             "fenced": fencing.MARK.exists(),
             "promotion_armed": armed.is_active(armed.PROMOTION, run=run),
@@ -63,12 +63,6 @@ def _control(member: t.Mapping[str, t.Any], run: Runner) -> dict[str, t.Any] | N
 
 def _said(argv: t.Sequence[str], run: Runner) -> str:
     return run(argv, timeout=10, check=False).stdout.strip() or "unknown"
-
-
-def _existing(path: Path) -> Path:
-    while not path.exists():
-        path = path.parent
-    return path
 
 
 def _folders(place: Path, pattern: str) -> list[str]:

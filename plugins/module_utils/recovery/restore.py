@@ -22,7 +22,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from pathlib import Path
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk, owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     CommandFailed,
@@ -219,7 +219,7 @@ def plan(place: Place, request: Request, client: Client, run: Runner) -> dict[st
         "set": request.set or backup.label,
         "started": backup.started,
         "size": backup.size,
-        "free": room.free_bytes(place.data_dir),
+        "free": disk.free_bytes(place.data_dir),
         "keeps": keeps,
         "tablespaces": list(map(str, needed)),
         # For a target without a backup's label, pgBackRest may choose an older backup.

@@ -9,10 +9,10 @@ A backup has one size. It does not tell how much of it goes to the disk of a tab
 from __future__ import annotations
 
 import os
-import shutil
 import typing as t
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import tablespaces
 
@@ -37,12 +37,8 @@ def demand_beside(data_dir: Path, wal: Path | None, backup_size: int) -> None:
 def demand_instead(data_dir: Path, directories: t.Iterable[Path], backup_size: int) -> None:
     """:raises RefusedError: all disks together cannot hold the backup in place of the files of an interrupted run."""
     replaced = used_bytes(data_dir) + sum(map(_tablespace_bytes, tablespaces.linked(data_dir).values()))
-    elsewhere = sum(free_bytes(disk[0]) for disk in _other_disks(data_dir, directories))
+    elsewhere = sum(disk.free_bytes(other[0]) for other in _other_disks(data_dir, directories))
     _demand(int(backup_size * MARGIN) - replaced - elsewhere, data_dir)
-
-
-def free_bytes(directory: Path) -> int:
-    return shutil.disk_usage(_existing(directory)).free
 
 
 def used_bytes(directory: Path) -> int:
@@ -56,13 +52,9 @@ def _other_disks(data_dir: Path, directories: t.Iterable[Path]) -> list[list[Pat
     """For each file system but that of the data directory, the directories that exist on it."""
     disks: dict[int, list[Path]] = {}
     for directory in filter(Path.exists, directories):
-        disks.setdefault(directory.stat().st_dev, []).append(directory)
-    disks.pop(_existing(data_dir).stat().st_dev, None)
+        disks.setdefault(disk.device(directory), []).append(directory)
+    disks.pop(disk.device(data_dir), None)
     return list(disks.values())
-
-
-def _existing(directory: Path) -> Path:
-    return directory if directory.exists() else directory.parent
 
 
 def _tablespace_bytes(directory: Path) -> int:
@@ -77,7 +69,7 @@ def _disk_bytes(path: Path) -> int:
 
 
 def _demand(needed: int, directory: Path) -> None:
-    free = free_bytes(directory)
+    free = disk.free_bytes(directory)
     if free < needed:
         raise RefusedError(
             "the disk has no room for the restored data beside the old data",

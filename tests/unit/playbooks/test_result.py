@@ -138,6 +138,16 @@ def result_of(folder: Path, *tasks: dict[str, t.Any], hosts: str = "a", options:
     return played(folder, "own.yml", *options).stdout.partition("\nRESULT *")[2]
 
 
+@pytest.mark.parametrize("drilled", [True, False])
+def test_the_summary_of_failed_drills_does_not_deny_their_changes(tmp_path: Path, drilled: bool) -> None:
+    about = {"cluster": "orders", "series": "s1"}
+    opened = {"state": "opened", "operation": "failover", "scenario": "data_loss", **about}
+    if drilled:
+        assert "failed" in result_of(tmp_path, {"fraiseql.resilience.evidence": opened}, sealed("failed"))
+    summary = {"fraiseql.resilience.evidence": {"state": "summarised", "scenarios": ["data_loss"], **about}}
+    assert says_unchanged(tmp_path, [{**summary, "run_once": True}]) is not drilled
+
+
 def test_a_run_ends_with_its_verdict_its_outage_and_its_evidence(tmp_path: Path) -> None:
     said = result_of(tmp_path, OPENED, sealed("unknown", rto_seconds=2.84))
     [folder] = (tmp_path / "evidence").glob("*-failover-orders")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import copy
+import dataclasses
 import getpass
 import json
 import os
@@ -15,6 +16,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     CommandFailed,
@@ -110,6 +112,14 @@ def test_the_old_data_are_kept_beside_the_restored_ones(place: restore.Place) ->
     assert [Path(result["kept"]).name] == kept(place)
     assert (Path(result["kept"]) / "global" / "pg_control").read_text() == "old"
     assert (place.data_dir / "global" / "pg_control").read_text() == "new"
+
+
+@pytest.mark.parametrize("kind", ["default", "standby"])
+def test_a_new_disk_needs_no_folders(place: restore.Place, kind: str) -> None:
+    empty = dataclasses.replace(place, data_dir=place.data_dir.parent / "new disk" / "17" / "main")
+    run = PgBackRest(empty.data_dir)
+    assert restore.restore(empty, restore.Request(kind), client(run), 60, run)["kept"] is None
+    assert empty.whole()
 
 
 def test_pgbackrest_gets_the_target_its_timeline_and_a_restore_command(place: restore.Place) -> None:
@@ -260,7 +270,7 @@ def test_the_data_of_an_interrupted_restore_need_no_additional_space(
         restore.restore(place, restore.Request("default"), client(dying), 60, dying)
     size = restore.plan(place, restore.Request("default"), client(dying), dying)["size"]
     (place.data_dir / "base").write_bytes(os.urandom(size))
-    monkeypatch.setattr(room, "free_bytes", lambda _directory: int(size * 0.2))
+    monkeypatch.setattr(disk, "free_bytes", lambda _directory: int(size * 0.2))
     assert not restore.plan(place, restore.Request("default"), client(dying), dying)["keeps"]
     (place.data_dir / "base").unlink()
     with pytest.raises(RefusedError, match="the disk has no room for the restored data beside the old data"):
@@ -342,7 +352,7 @@ def test_a_disk_that_is_too_small_is_refused_with_both_sizes(
     place: restore.Place, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     run = PgBackRest(place.data_dir)
-    monkeypatch.setattr(room, "free_bytes", lambda _directory: 1000)
+    monkeypatch.setattr(disk, "free_bytes", lambda _directory: 1000)
     with pytest.raises(RefusedError, match="the disk has no room for the restored data beside the old data") as caught:
         restore.plan(place, restore.Request("default"), client(run), run)
     assert "0 MB free" in caught.value.as_result()["msg"]

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import disk
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import room, tablespaces
 
@@ -31,7 +32,7 @@ def data(tmp_path: Path) -> t.Iterator[Path]:
 
 
 def have_free(monkeypatch: pytest.MonkeyPatch, data: Path, here: float, there: float) -> None:
-    monkeypatch.setattr(room, "free_bytes", lambda directory: int((here if directory == data else there) * MB))
+    monkeypatch.setattr(disk, "free_bytes", lambda directory: int((here if directory == data else there) * MB))
 
 
 @pytest.mark.parametrize(("here", "there", "backup"), [(1.2, 4.5, 5), (5.6, 4.5, 9), (1.2, 4.5, 2)])
