@@ -52,5 +52,8 @@
       ansible.builtin.include_tasks: end_faults.yml
       when: asked.step not in ['switch_off', 'hosts_elsewhere']
 
-    - name: follow_by_hand | Run the commands of the steps that follow in the runbook
-      ansible.builtin.include_tasks: follow_by_hand.yml
+# A runbook asks again if an earlier step has another result now, for example because its host is off.
+- name: follow_by_hand | Run the commands of the steps that follow in the runbook
+  ansible.builtin.include_tasks: follow_by_hand.yml
+  when: asked.step | default('') in operated or asked.key | default('') is search(':2$')
+  vars: *asked
