@@ -1,6 +1,6 @@
 # Drills: inject a fault into the lab, and recover from it with the same playbooks as in an emergency.
 
-# The scenarios to run, by name. SCENARIO=disasters runs all nine disasters (four with ENGINE=patroni). SCENARIO=all runs each runbook
+# The scenarios to run, by name. SCENARIO=disasters runs all nine disasters. SCENARIO=all runs each runbook
 # whose fault can be injected, and also checks that the playbook detect finds the right runbook. Scenarios with the longest repair run last.
 SCENARIO ?= planned_switchover primary_host_lost data_loss
 LONG := region_lost repository_lost cross_region_restore ransomware

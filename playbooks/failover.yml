@@ -31,7 +31,7 @@
            | unique | map('regex_replace', '^(.+)$', 'Repository \1 has a gap in its WAL') | list }}
     # Of two copies of the same WAL, use the longer one.
     carried: >-
-      {{ (([received] if repository_there else []) + [ahead]) | selectattr('packed', 'defined')
+      {{ (([received | default({})] if repository_there else []) + [ahead | default({})]) | selectattr('packed', 'defined')
          | sort(attribute='ahead_bytes') | last | default({}) }}
   tasks:
     - name: Read the cluster's state from the observer
@@ -44,11 +44,16 @@
       when: cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | length < 2
 
     # Later checks of the cluster do not wait for these members.
-    - name: Store in a variable which members cannot follow a new primary
+    - name: Store in a variable which members cannot follow, and who promotes
       ansible.builtin.set_fact:
         missing: >-
           {{ (cluster.members | selectattr('standing', 'in', ['unseen', 'refused', 'stalled']) + cluster.members | selectattr('replay_paused'))
              | map(attribute='name') }}
+        # Patroni promotes by itself, unless a lost region has taken all members that it may promote.
+        by_us: >-
+          {{ cluster.engine == 'manual' or resilience_lost_region | default('', true) | string | length > 0
+             and not resilience_host.settings.resilience_patroni_config and cluster.primary is none
+             and cluster.members | selectattr('standing', '==', 'standby') | selectattr('name', 'in', cluster.patroni.heirs) | length == 0 }}
 
     - name: Check whether the repository host answers
       fraiseql.resilience.shell_info:
@@ -60,7 +65,7 @@
 
     - name: Let Patroni fail over to a standby
       ansible.builtin.include_tasks: tasks/engine_patroni/await_failover.yml
-      when: cluster.engine == 'patroni'
+      when: not by_us
 
     - name: Let gateways use the member that Patroni has promoted
       ansible.builtin.include_tasks: tasks/engine_patroni/unfence_leader.yml
@@ -72,7 +77,7 @@
       ansible.builtin.include_tasks: tasks/failover/find_earlier_failover.yml
 
     - name: Promote a standby unless an earlier failover has already done it
-      when: not earlier.stat.exists | default(false) and cluster.engine == 'manual'
+      when: not earlier.stat.exists | default(false) and by_us
       block:
         # A stopped member matters only beside the lost primary, and then that primary or its region is named.
         - name: Read the end of the WAL on restarted standbys and stopped members
@@ -125,6 +130,15 @@
             next_step: repair the connection to {{ repository }}, or accept the loss with -e resilience_accept_loss=<reason>
             next_variables: {resilience_accept_loss: "{{ repository }} does not answer"}
 
+        - name: Check that Patroni could promote the chosen standby
+          fraiseql.resilience.patroni:
+            state: promoted
+            accepted_loss: "{{ resilience_accept_loss }}"
+          delegate_to: "{{ plan.candidate | default(repository) }}"
+          check_mode: true
+          changed_when: false
+          when: cluster.engine == 'patroni'
+
         - name: Add the member to promote to the plan in AWX
           ansible.builtin.include_tasks: tasks/common/awx_candidate.yml
           when: ansible_check_mode and hostvars.localhost.awx_move is defined
@@ -155,10 +169,11 @@
 
         - name: Copy WAL from pg_receivewal to the chosen standby
           ansible.builtin.include_tasks: tasks/failover/copy_received_wal.yml
-          when: repository_there
+          when: repository_there and cluster.engine == 'manual'
 
         - name: Copy WAL from another standby to the chosen standby
           ansible.builtin.include_tasks: tasks/failover/copy_standby_wal.yml
+          when: cluster.engine == 'manual'
 
         - name: Show the plan of the failover
           ansible.builtin.debug:
@@ -187,7 +202,7 @@
           ansible.builtin.include_tasks: tasks/commits/release_commits.yml
           vars:
             alone: "{{ plan.candidate }}"
-          when: plan.commits == 'alone'
+          when: plan.commits == 'alone' and cluster.engine == 'manual'
 
         - name: Record when the promotion was requested
           fraiseql.resilience.rto_timer:
@@ -195,23 +210,7 @@
             detail: "{{ plan.candidate }}, which holds WAL up to {{ carried.end_lsn | default(none) or plan.candidate_lsn }}"
 
         - name: Promote the chosen standby
-          fraiseql.resilience.promotion:
-            state: promoted
-            # The candidate always replays the WAL that it has itself.
-            require_lsn: "{{ carried.require_lsn | default(omit) }}"
-            surpass_lsn: "{{ plan.furthest_lsn }}"
-            received_wal: "{{ carried.packed | default(omit) }}"
-            accepted_loss: "{{ resilience_accept_loss | default(omit, true) }}"
-          delegate_to: "{{ plan.candidate | default(repository) }}"
-          register: promoted
-
-        - name: Record when the new primary accepted writes
-          ansible.builtin.include_tasks: tasks/common/mark_writable.yml
-          when: promoted.events | length > 0
-          vars:
-            member: "{{ plan.candidate }}"
-            monotonic_ns: "{{ (promoted.events | selectattr('name', '==', 'writable') | first).monotonic_ns }}"
-            detail: "{{ plan.candidate }} on timeline {{ promoted.timeline }}"
+          ansible.builtin.include_tasks: tasks/engine_{{ cluster.engine }}/promote.yml
 
     # Also if this run did not detach it: an earlier run may have detached it before it was killed.
     - name: Connect pg_receivewal to the new primary, or report why not

@@ -212,6 +212,12 @@
         repository_lost: "{{ 1 not in (repositories.results | first).repositories or silent_repositories | length > 0 }}"
         gone: *gone
 
+    - name: Let the fast failover fence a primary again
+      fraiseql.resilience.patroni:
+        state: rearmed
+      delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
+      when: resilience_layout.fast_failover
+
     # A lost primary may have archived its last segments to only one repository, or to none.
     - name: Copy missing WAL from other repositories, or from the primary
       fraiseql.resilience.pgbackrest_repository:
@@ -299,7 +305,8 @@
                + (['Archiving, because ' ~ silent_repositories | join(' and ') ~ ' gave no answer'] if silent_repositories else [])
                + cut_off | map('regex_replace', '^(.+)$', 'Archiving from \1 to a repository that it cannot reach')
                + hostvars.localhost.set_aside.not_tested
-               + (['Rows that only a member had which Patroni has rewound or rebuilt'] if cluster.engine == 'patroni' else []) }}
+               + (['Rows that only a member had which Patroni has rewound'] if cluster.engine == 'patroni'
+                  and (resilience_host.settings.resilience_patroni_config or cluster.patroni.version is version('3.0.3', '<')) else []) }}
       vars:
         streams:
           name: every_member_streams

@@ -157,6 +157,8 @@
           members: "{{ restore.members }}"
           with_other_logins: "{{ [restore.member] if restore.type != 'default' or resilience_host.settings.resilience_password_generation > 1 else [] }}"
           under_patroni: "{{ [restore.member] if cluster.engine == 'patroni' else [] }}"
+          # No play that needs this list runs unless each of them is stopped.
+          fenced: "{{ restore.members + ([] if resilience_accept_unfenced | default('', true) else restore.given_up | map(attribute='name')) }}"
           others: "{{ restore.members | reject('==', restore.member) }}"
           new: "{{ new_members }}"
           gateways: >-
@@ -326,7 +328,9 @@
     - name: Set up PostgreSQL and replication on the new member
       ansible.builtin.include_role:
         name: "fraiseql.resilience.{{ part }}"
-      loop: [postgresql, replication]
+      vars:
+        resilience_ha_engine: "{{ hostvars[resilience_layout.observer].cluster.engine }}"
+      loop: [postgresql, "{{ 'patroni' if resilience_ha_engine == 'patroni' else 'replication' }}"]
       loop_control:
         loop_var: part
 

@@ -163,6 +163,13 @@
   roles:
     - fraiseql.resilience.observer
 
+- name: Set up the fast failover
+  hosts: "{{ hostvars.localhost.site_plan.fast_failover | default([]) }}"
+  gather_facts: false
+  tags: [upkeep]
+  roles:
+    - fraiseql.resilience.fast_failover
+
 - name: Set up the timers of the backups
   hosts: "{{ hostvars.localhost.site_plan.backup | default([]) }}"
   gather_facts: false

@@ -6,7 +6,7 @@
 
     drill_series.py --lab .lab --engine manual SCENARIO ... -- ansible-playbook OPTION ... [-- OPTION-OF-DRILLS ...]
 
-The word `disasters` means all scenarios from which the engine's cluster can recover. Without a scenario, the program
+The word `disasters` means the nine disasters. Without a scenario, the program
 only prepares the lab. `make drill` calls this program.
 
 Two files in the lab's folder have the state of the cluster, also after a killed series:
@@ -37,14 +37,11 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence impor
 #: Playbooks that repair a cluster, in order: with a primary, and without one.
 WITH_PRIMARY: t.Final = ("rejoin", "site", "rejoin")
 WITHOUT_PRIMARY: t.Final = ("failover", "restore")
-#: The scenarios of `disasters`, by engine. Scenarios with the longest repair come last.
-DISASTERS: t.Final = {
-    "manual": (
-        "planned_switchover", "primary_crash", "primary_host_lost", "region_lost", "data_loss", "backup_corrupt",
-        "repository_lost", "cross_region_restore", "ransomware",
-    ),
-    "patroni": ("planned_switchover", "primary_crash", "primary_host_lost", "data_loss"),
-}  # fmt: skip
+#: The scenarios of `disasters`. Those with the longest repair come last.
+DISASTERS: t.Final = (
+    "planned_switchover", "primary_crash", "primary_host_lost", "region_lost", "data_loss", "backup_corrupt",
+    "repository_lost", "cross_region_restore", "ransomware",
+)  # fmt: skip
 #: Drills that need no timers and watchers. They can start earlier.
 EARLY: t.Final = frozenset({"planned_switchover"})
 #: The tag of the plays of `site` that set up timers and watchers.
@@ -268,8 +265,8 @@ def divided(words: t.Sequence[str]) -> list[list[str]]:
     return parts
 
 
-def named(scenario: str, engine: str) -> t.Sequence[str]:
-    return DISASTERS[engine] if scenario == "disasters" else [scenario]
+def named(scenario: str) -> t.Sequence[str]:
+    return DISASTERS if scenario == "disasters" else [scenario]
 
 
 def main(words: t.Sequence[str]) -> int:
@@ -286,7 +283,7 @@ def main(words: t.Sequence[str]) -> int:
         return 0 if lab.prepare() else 1
     word = datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%SZ")
     series = Series(lab, given.evidence.absolute(), word, tuple(option for part in options for option in part))
-    scenarios = [name for word in given.scenarios for name in named(word, given.engine)]
+    scenarios = [name for word in given.scenarios for name in named(word)]
     series.run(scenarios * given.repeat)
     return 0 if series.summarise(scenarios, given.repeat) else 1
 

@@ -83,6 +83,7 @@ def rows_set_aside(
     doubts += [f"Commits of {name} wait for no standby" for one in histories for name in one.get("unwaited", [])]
     return {
         "check": history_rules.set_aside(kept, forks, accepted, reason, doubts).as_dict(),
+        "rows": {member["item"]: sum(one["kept_rows"] for one in member["set_aside"]) for member in members},
         "not_tested": [f"Rows that only pg_receivewal on {silent} has"] if silent else [],
         "reported": [{"host": member["item"], "file": record} for member in members if member["set_aside"]]
         + [{"host": receiver["host"], "file": mark} for mark in marks],

@@ -141,8 +141,8 @@ engine:
   sample: patroni
 patroni:
   description: >-
-    State that Patroni reports; null without Patroni. It holds seen, version, paused, synchronous, leader, and members
-    by name, each with role, state and tags.
+    State that Patroni reports; null without Patroni. It holds seen, version, paused, synchronous, leader, heirs
+    (the members that it may promote), and members by name, each with role, state and tags.
   returned: success
   type: dict
 hazards:

@@ -123,7 +123,7 @@ from pathlib import Path
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni, patroni_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import (
     pending,
@@ -313,7 +313,7 @@ def share(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
             return {**answer, **({"ansible_facts": {"resilience_differs": True}} if found else {})}
         if found:
             pending.with_shared(pending.held(given["token"], given["deadline"]), about, back)
-            api.change("config", "PATCH", {**found, patroni.TRIAL: given["token"]}, pending.SHARED_SECONDS)
+            api.change("config", "PATCH", {**found, patroni_rules.TRIAL: given["token"]}, pending.SHARED_SECONDS)
         return answer
 
 

@@ -22,8 +22,7 @@ attributes:
   idempotent:
     support: partial
     details: >-
-      Only O(state=configured) and O(state=switched) report no change the second time. The other states always report
-      one.
+      V(armed), V(paused), V(promoted), V(reinitialized), V(restarted) and V(forgotten) always report a change.
 options:
   state:
     description:
@@ -36,10 +35,26 @@ options:
       - V(reinitialized) lets Patroni delete the member's data and rebuild the member.
       - V(restarted) lets Patroni restart PostgreSQL on this member.
       - V(forgotten) removes the cluster's state from etcd after all members have stopped. Patroni then starts again
-        with the existing data. The module waits until the last leader's lease has expired.
+        with the existing data. The module waits until the last leader's lease has expired, unless it is O(fenced).
+      - V(admitted) lets Patroni promote and wait for this member outside of the home region. V(excluded) ends that.
+      - V(promoted) lets Patroni promote this member, whatever WAL it lacks. Check mode tests whether etcd answers.
+      - V(rearmed) lets the fast failover fence a primary again.
     type: str
     required: true
-    choices: [configured, armed, switched, paused, reinitialized, restarted, forgotten]
+    choices: [configured, armed, switched, paused, reinitialized, restarted, forgotten, admitted, excluded, promoted,
+              rearmed]
+  fenced:
+    description: Members that are proven to be stopped, so that their leader lock need not expire.
+    type: list
+    elements: str
+    default: []
+  accepted_loss:
+    description: Why the new timeline of V(promoted) may lack the end of the old one. The playbook rejoin reads it.
+    type: str
+  keep:
+    description: Whether V(reinitialized) first saves the rows that only this member has.
+    type: bool
+    default: true
   config:
     description: Settings for Patroni's dynamic configuration, for O(state=configured). All other settings stay.
     type: dict
@@ -92,6 +107,7 @@ import typing as t
 from ansible.module_utils.basic import AnsibleModule
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.etcd import Etcd
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import clock
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run, set_common_umask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
@@ -99,7 +115,13 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
     ResilienceError,
     UnknownError,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
+    armed,
+    history_facts,
+    leader_lock,
+    rejoin,
+)
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fast_failover_rules import FENCED
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import (
     obstacle,
     on_one_timeline,
@@ -120,8 +142,10 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     state = given["state"]
     if state == "configured":
         return configure(api, given["config"], given["timeout"], check_mode)
+    if state in ("promoted", "rearmed"):
+        return {"changed": in_etcd(member, given, check_mode)}
     if check_mode:
-        return {"changed": state != "switched"}
+        return {"changed": state not in ("switched", "admitted", "excluded")}
     if state == "switched":
         said = armed.await_end(armed.SWITCHOVER, given["token"], "switched", given["timeout"])
         return {"changed": False, "events": said["events"]}
@@ -129,22 +153,42 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
         more = [f"--candidate={given['candidate']}"]
         said = armed.arm(armed.SWITCHOVER, given["token"], given["deadline"], member["os_user"], more, run=run)
         return {"changed": True, "events": said["events"]}
+    return {"changed": change(member, api, given)}
+
+
+def change(member: dict[str, t.Any], api: patroni.Api, given: dict[str, t.Any]) -> bool:
+    state = given["state"]
+    if state in ("admitted", "excluded"):
+        return patroni.admit(member, admitted=state == "admitted", run=run)
     scope, config = member["patroni"].get("scope", member["cluster"]), member["patroni"].get("config", patroni.CONFIG)
     if state == "forgotten":
         # The role patroni writes this configuration again, unless it is the operator's.
         if "config" in member["patroni"]:
             patroni.keep_dynamic(scope, member["data_dir"], run=run, config=config)
-        patroni.forget(scope, given["timeout"], run=run, config=config)
-        return {"changed": True}
-    if state == "paused":
+        patroni.forget(scope, given["timeout"], given["fenced"], run=run, config=config)
+    elif state == "paused":
         patroni.pause(scope, given["timeout"], run=run, config=config)
-        return {"changed": True}
-    if state == "reinitialized":
+    elif state == "reinitialized":
         demand_curable(member, api.get("cluster")["members"])
+        if given["keep"]:
+            rejoin.keep_before_rebuild(member, run=run)
+            clock.poll(lambda: shared(api), timeout=given["timeout"], interval=INTERVAL, what=LED)
         api.change("reinitialize", "POST", {"force": True}, given["timeout"])
     else:
         api.change("restart", "POST", {}, given["timeout"])
-    return {"changed": True}
+    return True
+
+
+def in_etcd(member: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool) -> bool:
+    """The states for which Patroni has no request. Returns whether a key changes."""
+    etcd = Etcd.of_patroni(patroni.CONFIG, run)
+    keys = etcd.read()
+    if given["state"] == "rearmed":
+        return bool(keys.revision(FENCED)) and (check_mode or etcd.change(keys, {FENCED: None}, unchanged=()))
+    if not check_mode:
+        timeline = leader_lock.take_over(member, given["fenced"], etcd, given["timeout"])
+        history_facts.accept_loss(timeline, given["accepted_loss"])
+    return True
 
 
 def demand_curable(member: dict[str, t.Any], known: list[dict[str, t.Any]]) -> None:
@@ -191,8 +235,23 @@ def main() -> None:
             "state": {
                 "type": "str",
                 "required": True,
-                "choices": ["configured", "armed", "switched", "paused", "reinitialized", "restarted", "forgotten"],
+                "choices": [
+                    "configured",
+                    "armed",
+                    "switched",
+                    "paused",
+                    "reinitialized",
+                    "restarted",
+                    "forgotten",
+                    "admitted",
+                    "excluded",
+                    "promoted",
+                    "rearmed",
+                ],
             },
+            "fenced": {"type": "list", "elements": "str", "default": []},
+            "accepted_loss": {"type": "str"},
+            "keep": {"type": "bool", "default": True},
             "config": {"type": "dict"},
             "candidate": {"type": "str"},
             "token": {"type": "str", "no_log": False},
@@ -204,6 +263,7 @@ def main() -> None:
             ("state", "configured", ("config",)),
             ("state", "armed", ("candidate", "token")),
             ("state", "switched", ("token",)),
+            ("state", "promoted", ("accepted_loss",)),
         ],
         supports_check_mode=True,
     )

@@ -27,8 +27,8 @@ STATE: t.Final = "/var/lib/fraiseql-resilience"
 #: Variables that name a file or a folder of the control node, whose content a role uses.
 FILES: t.Final = ("resilience_tls_ca", "resilience_tls_cert", "resilience_tls_key", "monitoring_people_ca")
 RUNBOOKS: t.Final = "resilience_runbook_directory"
-#: The templates of an application may read any variable, so its role always runs.
-ALWAYS: t.Final = "application"
+#: These roles always run: an application's templates may read any variable, and a fence agent may stop working.
+ALWAYS: t.Final = ("application", "fast_failover")
 
 
 def of_host(layout: Layout, name: str, variables: Variables) -> dict[str, dict[str, t.Any]]:
@@ -38,7 +38,7 @@ def of_host(layout: Layout, name: str, variables: Variables) -> dict[str, dict[s
     paths, units = _paths(layout, host), _units(layout, host)
     return {
         role: {
-            "inputs": "" if role == ALWAYS else _inputs(role, layout, host, variables, common),
+            "inputs": "" if role in ALWAYS else _inputs(role, layout, host, variables, common),
             "paths": paths.get(role, []),
             "packages": host["packages"].get(role, []),
             "units": units.get(role, []),
@@ -124,7 +124,8 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         "patroni": [
             *switchover, own["resilience_patroni_config"] or PATRONI, f"{OWN}/patroni.authorization",
             f"{UNITS}/{own['resilience_patroni_unit']}.d/*", f"{UNITS}/{server['unit']}", *programs("switch_when"),
-            f"{config}/conf.d/unconfirmed.conf",
+            f"{config}/conf.d/unconfirmed.conf", f"{UNITS}/resilience-keep-rows*", *programs("keep_rows", "pg_rewind"),
+            f"{OWN}/replication*.pgpass",
             # Patroni's copy of its configuration in etcd.
             f"{server['data']}/patroni.dynamic.json",
         ],

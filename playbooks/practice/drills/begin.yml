@@ -74,12 +74,8 @@
 
     - name: Check that the failover engine supports the scenario
       fraiseql.resilience.require:
-        that: cluster.engine in drill_engines | default(['manual'] + (['patroni'] if resilience_scenario in possible else []), true)
-        message: >-
-          The scenario {{ resilience_scenario }} cannot be drilled with the failover engine {{ cluster.engine }}. Possible:
-          {{ possible | join(', ') }}, and the scenarios of runbooks that support this engine
-      vars:
-        possible: [planned_switchover, primary_crash, primary_host_lost, data_loss, spare_restore]
+        that: cluster.engine in drill_engines | default([cluster.engine], true)
+        message: The scenario {{ resilience_scenario }} cannot be drilled with the failover engine {{ cluster.engine }}
 
     - name: Read the status and the incidents of a cluster outside a lab
       when: not hostvars.localhost.in_lab

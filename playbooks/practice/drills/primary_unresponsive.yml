@@ -37,7 +37,7 @@
       vars:
         outage_expected: true
         failures_allowed: true
-        required_phases: [t3, t4, t9, t10, t11]
+        required_phases: "{{ ['t3', 't9', 't10', 't11'] + (['t4'] if by_us else []) }}"
         drill_checks: "{{ [one_primary] + ([rows_kept] if resilience_drill_behind_seconds | default(0) | int > 0 else []) }}"
         one_primary:
           name: one_primary_after_the_return
@@ -49,7 +49,7 @@
           reason: >-
             {{ account.probe.rpo.transactions }} transactions were lost. rows.jsonl on {{ lost_primary }} contains {{ kept_rows }} rows that
             only this member had
-        kept_rows: "{{ hostvars[lost_primary].back.kept_rows | default(0) }}"
+        kept_rows: "{{ hostvars.localhost.set_aside.rows[lost_primary] | default(0) }}"
         primaries: "{{ returned.members | selectattr('standing', '==', 'primary') | map(attribute='name') }}"
         drill_not_tested:
           - >-

@@ -27,10 +27,10 @@
     - name: Judge the drill and sign its evidence
       ansible.builtin.include_tasks: ../tasks/judge_drill.yml
       vars:
-        rows_kept: "{{ hostvars[lost_primary].back.kept_rows | default(0) }}"
+        rows_kept: "{{ hostvars.localhost.set_aside.rows[lost_primary] | default(0) }}"
         outage_expected: true
         failures_allowed: true
-        required_phases: [t3, t4, t9, t10, t11]
+        required_phases: "{{ ['t3', 't9', 't10', 't11'] + (['t4'] if by_us else []) }}"
         drill_checks:
           - name: lost_rows_are_kept
             verdict: "{{ 'passed' if rows_kept | int >= account.probe.rpo.transactions | default(0, true) else 'failed' }}"

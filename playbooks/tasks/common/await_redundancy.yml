@@ -1,6 +1,21 @@
 ---
 # Included on the observer after every recovery. Waits until standbys follow and archiving works. May have: gone, the members and
 # pg_receivewal that are known to be lost (then redundancy is not complete); repository_lost (then the next backup proves archiving).
+- name: common | await_redundancy | Let Patroni use the standbys in the primary's region
+  when: resilience_layout.patroni_reserves | length > 0
+  block:
+    - name: common | await_redundancy | Find the primary's region
+      fraiseql.resilience.cluster_info:
+        without: "{{ gone | default([]) }}"
+        primary_within: 15
+      register: cluster
+
+    - name: common | await_redundancy | Admit or exclude the members outside of Patroni's home region
+      ansible.builtin.include_tasks: ../engine_patroni/follow_region.yml
+      vars:
+        serving: "{{ cluster.primary }}"
+      when: cluster.primary is not none
+
 - name: common | await_redundancy | Wait until the standbys stream from the primary
   fraiseql.resilience.cluster_info:
     without: "{{ gone | default([]) }}"

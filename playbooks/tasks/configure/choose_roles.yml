@@ -25,7 +25,7 @@
     configure_missing: "{{ wanted | select('in', configure_absent.stdout_lines) }}"
   vars:
     # Only the playbook site changes the other roles.
-    wanted: "{{ among | default(resilience_host.roles) | reject('in', ['etcd', 'observer', 'backup', 'verification']) }}"
+    wanted: "{{ among | default(resilience_host.roles) | reject('in', ['etcd', 'observer', 'fast_failover', 'backup', 'verification']) }}"
 
 - name: configure | choose_roles | Show roles that only the playbook site sets up
   ansible.builtin.debug:

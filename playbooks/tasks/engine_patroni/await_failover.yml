@@ -5,7 +5,7 @@
 - name: engine_patroni | await_failover | Check that Patroni can fail over
   fraiseql.resilience.require:
     that:
-      - resilience_lost_region | default('', true) | string | length == 0
+      - not (resilience_lost_region | default('', true) and resilience_host.settings.resilience_patroni_config)
       - not cluster.patroni.paused
       - cluster.verdict != 'passed' or nested
     message: >-
@@ -23,7 +23,7 @@
     healthy: "{{ cluster.verdict == 'passed' }}"
     obstacle: >-
       {{ 'Patroni is paused' if paused else 'the cluster is healthy, so Patroni will not fail over' if healthy
-         else 'Patroni never promotes a member of another region, so it cannot replace the lost region ' ~
+         else 'an adopted Patroni never promotes a member of another region, so it cannot replace the lost region ' ~
          resilience_lost_region | default('', true) }}
     # Patroni refuses to promote a member with the tag nofailover, also by hand.
     elsewhere: >-

@@ -3,6 +3,7 @@
 - name: engine_patroni | rebuild | Rebuild the member with Patroni unless its host is the cause
   fraiseql.resilience.patroni:
     state: reinitialized
+    keep: "{{ resilience_rejoin_keep | default(true) | bool }}"
 
 - name: engine_patroni | rebuild | Wait until the rebuilt member streams
   fraiseql.resilience.cluster_info:

@@ -4,7 +4,8 @@
 - name: engine_patroni | start_restored | Remove the old cluster's state from etcd
   fraiseql.resilience.patroni:
     state: forgotten
-    # The lease of the old primary expires by itself, because that primary was stopped during a pause.
+    fenced: "{{ hostvars.localhost.restoring.fenced | default([]) }}"
+    # The lock of any other member must expire.
     timeout: "{{ resilience_host.settings.patroni_ttl_seconds + 40 }}"
 
 - name: engine_patroni | start_restored | Allow Patroni to start on the member

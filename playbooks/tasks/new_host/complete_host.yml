@@ -3,7 +3,7 @@
 # All hosts have the same loop. Otherwise, Ansible would run the roles of the first host before those that only another host has.
 - name: new_host | complete_host | Set up timers, verification and monitoring on the host
   ansible.builtin.include_tasks: complete_role.yml
-  loop: [etcd, gateway, observer, backup, health, verification, responder, monitoring]
+  loop: [etcd, gateway, observer, fast_failover, backup, health, verification, responder, monitoring]
   loop_control:
     loop_var: part
 

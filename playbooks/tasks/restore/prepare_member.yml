@@ -3,12 +3,11 @@
 - name: restore | prepare_member | Check whether the host is already set up as a member
   ansible.builtin.include_tasks: ../new_host/detect_new_host.yml
 
-- name: restore | prepare_member | Refuse a new host if Patroni manages the cluster
+- name: restore | prepare_member | Refuse a new host if an adopted Patroni manages the cluster
   fraiseql.resilience.require:
-    that: not new_host or engine == 'manual'
+    that: not new_host or not resilience_host.settings.resilience_patroni_config
     message: >-
-      {{ inventory_hostname }} is a new host without a complete setup, and a restore does not set up new hosts if resilience_ha_engine is
-      {{ engine }}
+      {{ inventory_hostname }} is a new host without a complete setup, and a restore does not set up new hosts for an adopted Patroni
     next_step: >-
       remove {{ inventory_hostname }} from the inventory and run the restore again. Then add the host to the inventory again, and run the
       playbook site. If every member and the observer are new, restore with -e resilience_ha_engine=manual instead, then run the playbook site
@@ -31,10 +30,11 @@
     tasks_from: "{{ part.tasks | default('main') }}"
   vars:
     postgresql_begin_allowed: false
+    resilience_ha_engine: "{{ engine }}"
   loop:
     - {role: postgresql, tasks: prepared}
     - {role: pgbackrest}
-    - {role: replication, tasks: prepared}
+    - {role: "{{ 'patroni' if engine == 'patroni' else 'replication' }}", tasks: prepared}
     - {role: health}
   loop_control:
     loop_var: part

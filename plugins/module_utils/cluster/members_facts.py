@@ -92,7 +92,8 @@ SELECT json_build_object(
   'senders', (SELECT coalesce(json_agg(json_build_object(
       'name', application_name, 'state', state, 'sync_state', sync_state,
       'ahead', CASE WHEN NOT in_recovery THEN state = 'streaming' AND replay_lsn > pg_current_wal_insert_lsn() END,
-      'flushed_lsn', flush_lsn, 'replayed_lsn', replay_lsn, 'lag_seconds', extract(epoch FROM replay_lag))), '[]')
+      'flushed_lsn', flush_lsn, 'confirm_seconds', extract(epoch FROM flush_lag),
+      'replayed_lsn', replay_lsn, 'lag_seconds', extract(epoch FROM replay_lag))), '[]')
       FROM pg_stat_replication),
   'slots', (SELECT coalesce(json_agg(json_build_object('name', slot_name, 'active', active, 'wal_status', wal_status,
       'retained_from', restart_lsn)), '[]') FROM pg_replication_slots WHERE slot_type = 'physical'),

@@ -13,7 +13,12 @@ from http import HTTPStatus
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_yaml
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import Engine
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import (
+    REMOTE,
+    RESERVE,
+    TRIAL,
+    Engine,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.rest import Ask, ask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
@@ -30,13 +35,11 @@ CONFIG = "/etc/patroni/config.yml"
 USER = "postgres"
 #: ``patronictl remove`` wants this sentence as its confirmation.
 AWARE = "Yes I am aware"
-#: Its message if the cluster has a leader, and the seconds until the next attempt.
+#: Its question if the cluster has a leader, and the seconds until the next attempt.
 LED = "currently is healthy"
 LEASE_LOOK_SECONDS = 1.0
 #: Removes a setting that no configuration has. Patroni reads etcd for this request, but writes nothing.
 NO_CHANGE: t.Final = {"fraiseql_resilience_none": None}
-#: The shared configuration has this key while a change is on trial: the token of the run. Patroni ignores it.
-TRIAL: t.Final = "fraiseql_resilience_trial"
 
 
 def read_engine(facts: t.Mapping[str, t.Any], *, timeout: float, ask: Ask = ask) -> Engine | None:
@@ -258,16 +261,30 @@ def keep_dynamic(cluster: str, data_dir: str, *, run: Runner, config: str) -> No
         )
 
 
-def forget(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) -> None:
-    """Remove a cluster's state from etcd, if the cluster has no leader.
+def admit(member: t.Mapping[str, t.Any], *, admitted: bool, run: Runner, config: str = CONFIG) -> bool:
+    """Lift or restore the tags of a member outside of the home region. Returns whether they were changed.
 
-    If Patroni was paused when it stopped, the leader lock stays in etcd until it expires. This function waits for that.
-    An expired lock proves that no member renews it.
+    Patroni reads them in its next loop.
+    """
+    own = patroni_yaml.load(owned_files.read(Path(config)) or "", run)
+    tags = {**dict.fromkeys(RESERVE, not admitted), REMOTE: "admitted" if admitted else "excluded"}
+    if changed := REMOTE in own.get("tags", {}) and not tags.items() <= own["tags"].items():
+        owned_files.write(Path(config), patroni_yaml.dump(merged(own, {"tags": tags}), run), mode=0o640, group=USER)
+    # A killed run may have written the file, so this is done in any case.
+    run(["systemctl", "reload", member["unit"]], timeout=10, check=False)
+    return changed
+
+
+def forget(cluster: str, timeout: float, fenced: t.Sequence[str] = (), *, run: Runner, config: str = CONFIG) -> None:
+    """Remove a cluster's state from etcd, if the cluster has no leader, or if that leader is ``fenced``.
+
+    If Patroni was paused when it stopped, the leader lock stays in etcd. This function waits for the lock of
+    another member: an expired lock proves that no member renews it.
 
     :raises RefusedError: a member still holds the lock after ``timeout`` seconds, so Patroni runs there.
     """
     deadline = Deadline(timeout)
-    while not _removed(cluster, run, config):
+    while not any(_removed(cluster, leader, run, config) for leader in fenced or [""]):
         if deadline.expired():
             raise RefusedError(
                 f"Patroni still has a leader in {cluster}, so the state of the cluster in etcd was not removed",
@@ -276,8 +293,8 @@ def forget(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) -
         time.sleep(LEASE_LOOK_SECONDS)
 
 
-def _removed(cluster: str, run: Runner, config: str) -> bool:
-    """Whether the state was removed. False if a member holds the leader lock, or its lock has not expired yet.
+def _removed(cluster: str, leader: str, run: Runner, config: str) -> bool:
+    """Whether the state was removed. False if another member than ``leader`` holds the leader lock.
 
     :raises UnknownError: Patroni could not remove the state.
     """
@@ -285,10 +302,10 @@ def _removed(cluster: str, run: Runner, config: str) -> bool:
         ["patronictl", "--config-file", config, "remove", cluster],
         timeout=30,
         user=USER,
-        stdin=f"{cluster}\n{AWARE}\n",
+        stdin=f"{cluster}\n{AWARE}\n{leader}\n",
         check=False,
     )
-    if LED in answer.stdout + answer.stderr:
+    if answer.rc != 0 and LED in answer.stdout + answer.stderr:
         return False
     if answer.rc != 0:
         raise UnknownError(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import typing as t
 from dataclasses import dataclass, field
 
@@ -13,6 +14,51 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 
 #: Patroni's roles for members that confirm commits.
 CONFIRMS = ("sync_standby", "quorum_standby")
+#: The shared configuration has this key while a change is on trial: the token of the run. Patroni ignores it.
+TRIAL: t.Final = "fraiseql_resilience_trial"
+#: The tags of a member that Patroni neither promotes nor waits for.
+RESERVE: t.Final = ("nofailover", "nosync")
+#: This tag says that the collection has set those because of the member's region, and may lift them.
+REMOTE: t.Final = "remote_region"
+
+
+class Key(t.NamedTuple):
+    value: str
+    #: etcd's revision of its last change. The renewal of a lease is no change.
+    revision: int
+
+
+@dataclass(frozen=True)
+class Keys:
+    """A cluster's keys in etcd at one moment, by their names below its prefix."""
+
+    found: t.Mapping[str, Key]
+
+    def revision(self, name: str) -> int:
+        """0 for a missing key, as in etcd."""
+        return self.found[name].revision if name in self.found else 0
+
+    def json(self, name: str) -> dict[str, t.Any]:
+        """Empty for a missing key, and for one that Patroni has emptied."""
+        try:
+            return dict(json.loads(self.found[name].value))
+        except (KeyError, TypeError, ValueError):
+            return {}
+
+    @property
+    def leader(self) -> str | None:
+        return self.found["leader"].value if "leader" in self.found else None
+
+    @property
+    def members(self) -> list[str]:
+        return sorted(name.removeprefix("members/") for name in self.found if name.startswith("members/"))
+
+    @property
+    def confirmers(self) -> list[str]:
+        """The synchronous standbys of the present leader. Patroni lists only those that have its acknowledged WAL."""
+        sync = self.json("sync")
+        names = {name.strip().lower() for name in (sync.get("sync_standby") or "").split(",")}
+        return [name for name in self.members if name.lower() in names and sync.get("leader") == self.leader]
 
 
 @dataclass(frozen=True)
@@ -30,8 +76,17 @@ class Engine:
         """The member that holds the leader lock, if there is one."""
         return next((name for name, one in self.members.items() if one["role"] == "leader"), None)
 
+    @property
+    def heirs(self) -> list[str]:
+        """The members that Patroni may make or keep the primary without a person."""
+        return [
+            name
+            for name, one in self.members.items()
+            if not one["tags"].get("nofailover") and (one["role"] in (*CONFIRMS, "leader") or not self.synchronous)
+        ]
+
     def as_dict(self) -> dict[str, t.Any]:
-        return {**self.__dict__, "leader": self.leader}
+        return {**self.__dict__, "leader": self.leader, "heirs": self.heirs}
 
 
 def hazards(engine: Engine | None, primary: str | None, members: t.Collection[str]) -> list[Hazard]:
@@ -69,10 +124,13 @@ def _of(engine: Engine, primary: str | None, members: t.Collection[str]) -> t.It
         )  # fmt: skip
 
 
-def ineligible(engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str]) -> dict[str, str]:
+def ineligible(
+    engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str], *, elsewhere: bool = False
+) -> dict[str, str]:
     """The members that Patroni does not accept as the target of a switchover, each with the reason.
 
     :param engine: as the module cluster_info returns it.
+    :param elsewhere: whether a person has named the target or its region. The switchover then admits a reserve.
     """
     if engine is None:
         return {}
@@ -81,8 +139,10 @@ def ineligible(engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str]) -> 
         one = engine["members"].get(name)
         if one is None:
             found[name] = "Patroni does not know this member"
+        elif elsewhere and one["tags"].get(REMOTE) in ("excluded", "admitted"):
+            continue
         elif one["tags"].get("nofailover"):
             found[name] = "Patroni's tag nofailover forbids its promotion"
-        elif engine["synchronous"] and one["role"] not in CONFIRMS:
+        elif engine["synchronous"] and one["role"] not in CONFIRMS and not elsewhere:
             found[name] = f"Patroni lists it as {one['role']}, not as a synchronous standby"
     return found

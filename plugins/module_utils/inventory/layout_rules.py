@@ -28,7 +28,7 @@ SETTINGS: t.Final = (
     "gateway_query_wait_seconds", "gateway_readonly_databases", "gateway_readonly_port", "health_port", "health_user",
     "monitoring_alertmanager_port", "monitoring_gossip_port", "monitoring_node_port", "monitoring_postgres_port",
     "monitoring_prometheus_port", "monitoring_runbooks", "monitoring_test_messages", "patroni_rest_port",
-    "patroni_ttl_seconds",
+    "patroni_ttl_seconds", "fast_failover_port",
     "pgbackrest_backup_timeout", "pgbackrest_log_path", "pgbackrest_port", "pgbackrest_repo1_encrypted",
     "pgbackrest_repo1_path", "pgbackrest_spool_path", "pgbackrest_user", "postgresql_bootstrap_member",
     "postgresql_listen_addresses", "postgresql_max_connections", "postgresql_max_wal_senders",
@@ -47,6 +47,7 @@ ROLES: t.Final = {
     "patroni": ("members",),
     "gateway": ("gateways",),
     "observer": ("observers", "deputies"),
+    "fast_failover": ("members", "gateways", "observers"),
     "backup": ("backups",),
     "health": ("members", "gateways", "observers", "applications"),
     "verification": ("members", "repositories"),
@@ -183,8 +184,13 @@ class Layout(t.TypedDict):
     receivers: list[Receiver]
     #: The replication slots of the members and of pg_receivewal.
     slots: list[str]
-    #: The only region in which Patroni promotes.
+    #: The region in which Patroni promotes by itself. Empty if it does so in all regions.
     patroni_region: str
+    #: The members elsewhere, which a playbook admits while their region has the primary. An adopted Patroni has none.
+    patroni_reserves: list[str]
+    fast_failover: bool
+    #: The members with a fence agent.
+    fenceable: list[str]
     hosts: dict[str, Host]
 
 
@@ -216,6 +222,12 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
     monitoring = shared("observers", "resilience_monitoring")
     receivers = _receivers(having["repositories"], variables)
     regions = [variables.of_host(host, "resilience_region") for host in having["members"]]
+    home = (
+        ""
+        if shared("members", "patroni_across_regions")
+        else shared("members", "patroni_region") or next(iter(regions), "")
+    )
+    has_reserves = engine == "patroni" and home and not shared("members", "resilience_patroni_config")
     layout: Layout = {
         "name": cluster,
         "stanza": shared("repositories", "resilience_stanza"),
@@ -243,7 +255,12 @@ def describe(cluster: str, groups: functions_rules.Groups, variables: Variables)
         "repos": [one["repo"] for one in repositories],
         "receivers": receivers,
         "slots": [*map(slot, having["members"]), *(one["slot"] for one in receivers)],
-        "patroni_region": shared("members", "patroni_region") or next(iter(regions), ""),
+        "patroni_region": home,
+        "patroni_reserves": [
+            one for one, region in zip(having["members"], regions, strict=True) if has_reserves and region != home
+        ],
+        "fast_failover": shared("members", "resilience_fast_failover"),
+        "fenceable": [host for host in having["members"] if variables.is_set(host, "resilience_fence_agent")],
         "hosts": {},
     }
     for host in names:
@@ -377,6 +394,7 @@ def _roles(functions: Collection[str], layout: Layout, settings: Mapping[str, t.
         "etcd": patroni,
         "patroni": patroni,
         "replication": not patroni,
+        "fast_failover": layout["fast_failover"],
         "monitoring": layout["monitoring"],
         "responder": layout["monitoring"] and settings["responder_port"] > 0,
     }

@@ -61,6 +61,8 @@ def _losses(layout: Layout) -> Iterator[Loss]:
         yield Loss("the loss of the only repository (all backups are gone)", addition="a second repository")
     if len({layout["hosts"][name]["region"] for name in layout["members"]}) == 1:
         yield Loss("the loss of the region (that needs a restore)", addition="a member in a second region")
+    elif layout["engine"] == "patroni" and not layout["patroni_region"]:
+        yield Loss("the loss of a region", "Patroni fails over, with every acknowledged commit")
     else:
         yield Loss("the loss of a region", "playbook failover, without the last commits")
 

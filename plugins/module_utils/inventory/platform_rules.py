@@ -66,6 +66,7 @@ def packages(functions: Collection[str], version: int, stores: Collection[str | 
         "observer": ["postgresql-client", "python3-psycopg"],
         "health": ["python3", "python3-httptools", "python3-prometheus-client", "python3-psycopg", "python3-uvicorn",
                    "python3-uvloop"],
+        "fast_failover": ["python3"] + ["openssh-client"] * observer,
         "verification": ["python3"],
         "responder": ["openssh-client", "python3"] + ["postgresql-client", "python3-markdown-it"] * observer,
         "monitoring": ["prometheus-node-exporter"]

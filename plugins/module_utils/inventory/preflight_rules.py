@@ -149,8 +149,28 @@ def _patroni(layout: Layout, host: Host) -> Iterator[str]:
     if not host["settings"]["resilience_patroni_config"]:
         yield from _etcd(layout, host)
     home = layout["patroni_region"]
-    if sum(layout["hosts"][name]["region"] == home for name in layout["members"]) < PATRONI_MEMBERS:
+    if not home:
+        yield from _across_regions(layout, host)
+    elif sum(layout["hosts"][name]["region"] == home for name in layout["members"]) < PATRONI_MEMBERS:
         yield f"Patroni promotes only members in patroni_region, but the region {home} has fewer than two members"
+
+
+def _across_regions(layout: Layout, host: Host) -> Iterator[str]:
+    members, etcd = ([layout["hosts"][name]["region"] for name in layout[key]] for key in ("members", "etcd"))
+    needs = {
+        "members in two regions": len({*members}) <= 1,
+        "resilience_protection sync or sync_strict": host["settings"]["resilience_protection"] == "async",
+        "a Patroni that is not adopted": host["settings"]["resilience_patroni_config"],
+        "a majority of etcd outside of each region": any(2 * etcd.count(one) >= len(etcd) for one in etcd),
+    }
+    yield from (f"patroni_across_regions needs {need}" for need, lacks in needs.items() if lacks)
+
+
+def _fast_failover(layout: Layout, host: Host) -> Iterator[str]:
+    if layout["engine"] != "patroni" or host["settings"]["resilience_patroni_config"]:
+        yield "resilience_fast_failover needs resilience_ha_engine: patroni, with a Patroni that is not adopted"
+    if lacking := sorted({*layout["members"]} - {*layout["fenceable"]}):
+        yield f"resilience_fast_failover needs resilience_fence_agent for {', '.join(lacking)}"
 
 
 def _gateway(layout: Layout, host: Host) -> Iterator[str]:
@@ -173,5 +193,5 @@ def _listed(layout: Layout, function: str) -> str:
 
 _RULES: t.Final[dict[str, t.Callable[[Layout, Host], Iterator[str]]]] = {
     "cluster": _cluster, "postgresql": _postgresql, "pgbackrest": _pgbackrest, "etcd": _etcd, "patroni": _patroni,
-    "gateway": _gateway, "observer": _members, "monitoring": _monitoring,
+    "gateway": _gateway, "observer": _members, "monitoring": _monitoring, "fast_failover": _fast_failover,
 }  # fmt: skip

@@ -118,7 +118,8 @@ def switchover(
     serving = serving or Serving()
     _demand_archive(old, serving)
     apart = {member["name"]: reason for member in others if (reason := _not_in_step(member, old))}
-    rejected = patroni_rules.ineligible(cluster.get("patroni"), [member["name"] for member in others]) | apart
+    names, named = [member["name"] for member in others], wanted is not None or region is not None
+    rejected = patroni_rules.ineligible(cluster.get("patroni"), names, elsewhere=named) | apart
     if region is not None:
         elsewhere = [member for member in others if str(member["region"]) != region]
         rejected |= {member["name"]: f"it is in region {member['region']}" for member in elsewhere}

@@ -51,7 +51,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.rejoi
     own_history,
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstream import Primary
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.upstream import Primary, find
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.pgbackrest import Client
 
 STATE = Path("/var/lib/fraiseql-resilience/rejoin.json")
@@ -194,6 +194,32 @@ def act(
         if problem := _follow(member, primary, timeouts["follow"]):
             raise _not_following(member, problem, done, "was restored but does not stream")
     return {**done, "method": Method.RESTORE.value, "deferred": defer}
+
+
+def keep_before_patroni(member: t.Mapping[str, t.Any], *, run: Runner) -> None:
+    """Save what only this stopped member has, because Patroni is about to overwrite it.
+
+    :raises ResilienceError: the primary does not answer, or the rows cannot be saved.
+    """
+    primary = _primary(member, run)
+    decision = plan(member, primary, accept_loss=True)
+    diverged.demand_room(member, decision.fork_lsn, run=run)
+    _remembered(_set_aside(member, decision.fork_lsn, decision.timelines, True, run))
+
+
+def keep_before_rebuild(member: t.Mapping[str, t.Any], *, run: Runner) -> None:
+    """The same for a member whose Patroni runs, and has not rewound it. Patroni runs again afterwards."""
+    if plan(member, _primary(member, run), accept_loss=True).fork_lsn is None:
+        return
+    _stop(member, BUSY_SECONDS, run)
+    keep_before_patroni(member, run=run)
+    fencing.undo_host(member, check_mode=False, run=run)
+    run(["systemctl", "start", member["unit"]], timeout=BUSY_SECONDS)
+
+
+def _primary(member: t.Mapping[str, t.Any], run: Runner) -> Primary:
+    source = poll(lambda: find(member, run=run), timeout=BUSY_SECONDS, interval=1, what="the primary answers")
+    return Primary.of(member, source.name, run=run)
 
 
 def _not_following(

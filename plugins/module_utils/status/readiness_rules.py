@@ -129,7 +129,7 @@ def judge(
     members = [replace(one, code=MEMBERS) for one in cluster_checks(cluster)]
     needed = [clients.check(), *members, *repository_checks(cluster, window), *restored]
     needed += [*left_out_checks(Serving(serving)), *rotation_checks(window, Serving(serving)), *etcd_checks(cluster)]
-    needed += [*gateway_checks(Serving(serving)), *reach_checks(Serving(serving))]
+    needed += [*gateway_checks(Serving(serving)), *reach_checks(Serving(serving)), *region_checks(cluster)]
     outlooks = [
         outlook(name, cluster, window, [one for one in drills if one.scenario == name], objectives, now, proof_days)
         for name in [*disasters_of(cluster, window), *sorted(MORE_DISASTERS.keys() & {one.scenario for one in drills})]
@@ -149,6 +149,8 @@ def judge(
         "primary": (cluster or {}).get("primary"),
         "engine": (cluster or {}).get("engine"),
         "after_failover": failover_lines(cluster, protection),
+        "fast_failover": fast_failover_lines(cluster),
+        "commit_waits": commit_waits(cluster),
         "members": [member_line(one) for one in (cluster or {}).get("members", [])],
         "windows": current_windows(cluster, window),
         "checks": [check.as_dict() for check in [*needed, *proofs]],
@@ -199,6 +201,41 @@ def failover_lines(cluster: Facts | None, protection: str) -> list[dict[str, str
     """Return what commits would wait for after a failover, for each likely new primary."""
     found = [commit_rules.Outlook(*one).under(protection) for one in (cluster or {}).get("after_failover", {}).items()]
     return [{**one._asdict(), "detail": str(one)} for one in found]
+
+
+def fast_failover_lines(cluster: Facts | None) -> list[str]:
+    """Say for each observer whether it would fence a lost primary. Patroni fails over in any case."""
+    lines = []
+    for name, told in (cluster or {}).get("fencers", {}).items():
+        obstacle = "resilience-fast-failover.service does not answer" if told is None else told["obstacle"]
+        if obstacle:
+            lines.append(f"{name} would not fence a lost primary, because {obstacle}")
+        elif told["unheard"]:
+            lines.append(f"{name} may not fence a lost primary, because {listed(told['unheard'])} gives no answer")
+        else:
+            lines.append(f"{name} fences a primary whose host is gone")
+    return lines
+
+
+def commit_waits(cluster: Facts | None) -> list[dict[str, t.Any]]:
+    """The synchronous standbys outside of the primary's region, with the seconds that their last confirmation took."""
+    members = {one["name"]: one for one in (cluster or {}).get("members", [])}
+    primary = members.get((cluster or {}).get("primary"), {})
+    return [
+        {"member": one["name"], "region": members[one["name"]]["region"], "seconds": one.get("confirm_seconds")}
+        for one in primary.get("senders", ())
+        if one.get("sync_state") == "sync" and members.get(one["name"], primary)["region"] != primary["region"]
+    ]
+
+
+def region_checks(cluster: Facts | None) -> t.Iterator[Check]:
+    if cluster and cluster.get("across_regions") and cluster["primary"]:
+        name, far = "commits reach another region", [one["member"] for one in commit_waits(cluster)]
+        if confirming := [one for one in far if one in cluster["patroni"]["heirs"]]:
+            yield Check(name, Verdict.PASSED, f"commits wait for {listed(confirming)}")
+        else:
+            said = "no synchronous standby is in another region, so the loss of this region would lose commits"
+            yield Check(name, Verdict.FAILED, said, MEMBERS)
 
 
 def commit_warnings(cluster: Facts | None, protection: str) -> t.Iterator[dict[str, str]]:

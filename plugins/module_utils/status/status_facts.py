@@ -44,12 +44,18 @@ def argument_spec() -> Result:
 def of_observer(params: Result) -> Iterator[tuple[str, Result]]:
     from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import members_facts, patroni, state_facts
     from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_facts
+    from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import witness
 
     yield "writes", client_write_facts.look_as_asked(params, run)
     facts = members_facts.read_descriptor(params["descriptor"])
     cluster = state_facts.as_result(facts, *state_facts.read(facts, state_facts.TIMEOUT, run))
     # No hazard of the cluster: a recovery must go on while etcd lacks one host.
-    yield "cluster", cluster | {"etcd_problems": patroni.etcd_problems(facts, timeout=ETCD_SECONDS)}
+    cluster["etcd_problems"] = patroni.etcd_problems(facts, timeout=ETCD_SECONDS)
+    cluster["fencers"] = {
+        one["name"]: witness.ask(one["address"], one["port"], state_facts.TIMEOUT)
+        for one in facts.get("fast_failover", [])
+    }
+    yield "cluster", cluster | {"across_regions": facts.get("across_regions", False)}
 
 
 def of_repository(params: Result) -> Iterator[tuple[str, Result]]:

@@ -39,6 +39,8 @@ def screen(status: t.Mapping[str, t.Any]) -> list[str]:
         f"{ANSWER[status['recoverable']].format(status['cluster'])} ({status['utc']})",
         *_wrong(status),
         f"Failover: {ALONE if len(status['members']) == 1 else ENGINE[status['engine']]}",
+        *(f"  Fast failover: {line}" for line in status.get("fast_failover", [])),
+        *map(_commit_wait, status.get("commit_waits", [])),
         *(f"  After a failover, {one['detail']}" for one in status.get("after_failover", [])),
         *([f"Alerts: {PAGED[status['monitored']]}"] if status.get("monitored") is not None else []),
         *_table(["member", "region", "is", "timeline", "behind", "last replayed commit"], _member, status["members"]),
@@ -59,6 +61,11 @@ def screen(status: t.Mapping[str, t.Any]) -> list[str]:
         *_unproven(status),
         *(["", "Drills without a valid result", *(f"  {one}" for one in problems)] if problems else []),
     ]  # fmt: skip
+
+
+def _commit_wait(wait: t.Mapping[str, t.Any]) -> str:
+    took = "unknown while no client writes" if wait["seconds"] is None else f"{1000 * wait['seconds']:.0f} ms"
+    return f"  Each commit waits for {wait['member']} in region {wait['region']}: {took}"
 
 
 def summary(status: t.Mapping[str, t.Any]) -> str:

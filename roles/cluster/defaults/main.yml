@@ -16,6 +16,8 @@ resilience_observers_group: observers
 resilience_etcd_group: etcd
 # What promotes a standby when the primary is lost. manual: a person runs the playbook failover. patroni: Patroni does it.
 resilience_ha_engine: manual
+# Whether an observer fences a primary whose host is gone, so that Patroni need not wait for its leader lock. It needs resilience_fence_agent.
+resilience_fast_failover: false
 # Which standbys must confirm a commit. async: none. sync: another member or pg_receivewal in the primary's region.
 # sync_strict: all of them.
 resilience_protection: sync

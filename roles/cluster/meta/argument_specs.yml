@@ -57,6 +57,12 @@ argument_specs:
         type: str
         choices: [manual, patroni]
         default: manual
+      resilience_fast_failover:
+        description: >-
+          Whether an observer fences a primary whose host is gone, so that Patroni need not wait for its leader lock. It needs
+          C(resilience_fence_agent).
+        type: bool
+        default: false
       resilience_protection:
         description:
           - Which standbys must confirm a commit.

@@ -29,6 +29,7 @@ __resilience_replication_pgpass: >-
   resilience_replication_password | ansible.builtin.regex_replace('([:\\])', '\\\1') }}
 # Password with which Patroni logs in to etcd. It is a hash, so members do not learn the password of etcd's user root.
 __resilience_patroni_password: "{{ ('patroni of ' ~ resilience_cluster ~ ': ' ~ resilience_etcd_password) | hash('sha256') }}"
+__resilience_fencer_password: "{{ ('fencer of ' ~ resilience_cluster ~ ': ' ~ resilience_etcd_password) | hash('sha256') }}"
 # Packages in resilience_packages that are not installed.
 __resilience_missing: >-
   {{ resilience_packages | difference(__resilience_there.stdout_lines | select('match', 'installed ')
@@ -110,6 +111,8 @@ __resilience_ports:
         - "{{ resilience_patroni_unit }}"
   patroni:
     - {port: "{{ resilience_host.settings.patroni_rest_port }}", variable: patroni_rest_port, units: ["{{ resilience_patroni_unit }}"]}
+  fast_failover:
+    - {port: "{{ resilience_host.settings.fast_failover_port }}", variable: fast_failover_port, units: [resilience-fast-failover.service]}
   pgbackrest: >-
     {{ [{'port': resilience_host.settings.pgbackrest_port, 'variable': 'pgbackrest_port', 'units': ['pgbackrest.service']}]
        if resilience_layout.repository_host else [] }}

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Enables authentication in etcd. Patroni's password can change only the keys of its cluster, and root's password everything.
+# Enables authentication in etcd. Patroni's password can change only the keys of its cluster, that of the fast failover only three
+# of them, and root's password everything.
 #
-#   ROOT_PASSWORD=… PATRONI_PASSWORD=… require_login.sh CLUSTER FILE
+#   ROOT_PASSWORD=… PATRONI_PASSWORD=… FENCER_PASSWORD=… require_login.sh CLUSTER FILE
 #
 # FILE keeps root's password on this host, so that a later run can change it. Passwords must not contain blanks, because etcdctl reads them
 # up to the first blank.
@@ -18,7 +19,7 @@ if [ -e "$file" ]; then kept=$(<"$file"); fi
 root=$ROOT_PASSWORD
 
 as_root() { ETCDCTL_USER="root:$root" etcdctl "$@"; }
-reads_as_patroni() { ETCDCTL_USER="patroni:$1" etcdctl get --prefix --keys-only --limit=1 "$keys" >/dev/null 2>&1; }
+reads_as() { ETCDCTL_USER="$1:$2" etcdctl get --prefix --keys-only --limit=1 "$keys" >/dev/null 2>&1; }
 # Whether the lines $1 contain the line $2.
 has() { [[ $'\n'"$1"$'\n' == *$'\n'"$2"$'\n'* ]]; }
 
@@ -35,7 +36,8 @@ if ! users=$(as_root user list 2>&1); then
 fi
 
 # While authentication is disabled, etcd accepts every password. So also check that it refuses a wrong one.
-if [ "$kept" = "$ROOT_PASSWORD" ] && reads_as_patroni "$PATRONI_PASSWORD" && ! reads_as_patroni "not $PATRONI_PASSWORD"; then
+if [ "$kept" = "$ROOT_PASSWORD" ] && reads_as patroni "$PATRONI_PASSWORD" && reads_as fencer "$FENCER_PASSWORD" &&
+  ! reads_as patroni "not $PATRONI_PASSWORD"; then
   exit 0
 fi
 
@@ -52,6 +54,11 @@ set_password() {
   as_root role grant-permission --prefix=true patroni readwrite "$keys"
   set_password patroni "$PATRONI_PASSWORD"
   as_root user grant-role patroni patroni
+  if ! has "$(as_root role list)" fencer; then as_root role add fencer; fi
+  as_root role grant-permission --prefix=true fencer read "$keys"
+  for key in leader failover resilience-fenced; do as_root role grant-permission fencer readwrite "$keys$key"; done
+  set_password fencer "$FENCER_PASSWORD"
+  as_root user grant-role fencer fencer
   set_password root "$ROOT_PASSWORD"
   root=$ROOT_PASSWORD
   as_root user grant-role root root

@@ -2,7 +2,9 @@
 - name: login | Turn on authentication in etcd
   ansible.builtin.script:
     cmd: "require_login.sh {{ resilience_cluster | quote }} /etc/fraiseql-resilience/etcd.password"
-  environment: "{{ __etcd_environment | combine({'ROOT_PASSWORD': resilience_etcd_password, 'PATRONI_PASSWORD': __resilience_patroni_password}) }}"
+  environment: >-
+    {{ __etcd_environment | combine({'ROOT_PASSWORD': resilience_etcd_password, 'PATRONI_PASSWORD': __resilience_patroni_password,
+                                     'FENCER_PASSWORD': __resilience_fencer_password}) }}
   register: __etcd_login
   changed_when: "'changed' in __etcd_login.stdout_lines"
   no_log: "{{ resilience_secure_logging | bool }}"

@@ -38,6 +38,13 @@
       LAB_SAVED: "{{ lab_saved_images }}"
       LAB_TIMEOUT: "{{ lab_boot_timeout }}"
 
+- name: run | Let the observer switch the lab's hosts off
+  ansible.builtin.command:
+    argv: ["{{ role_path }}/files/fence_lab", --serve, "{{ lab_path }}"]
+  become: "{{ lab_become }}"
+  changed_when: false
+  when: not ansible_check_mode and resilience_fast_failover | default(false) | bool
+
 # SSH would first try an old connection to the replaced host.
 - name: run | Close SSH connections to replaced hosts
   ansible.builtin.command:

@@ -87,6 +87,17 @@ groups:
           description: Writes to one of them will be lost. The gateway refuses new sessions meanwhile.
           next: Fence the wrong primary first (runbook split_brain). A newer timeline does not prove which one is right.
           runbook_url: docs/alerts.md#twoprimaries
+      - alert: FastFailoverActed
+        expr: max by (cluster, member, observer) (resilience_fast_failover_acted) == 1
+        labels: {severity: sev2, class: member}
+        annotations:
+          summary: >-
+            {{ $labels.observer }} has run the fence agent of {{ $labels.member }}, the silent primary of {{ $labels.cluster }}
+          description: The host may be off. The fast failover fences no other primary until the playbook rejoin has run.
+          next: >-
+            Read journalctl --unit resilience-fast-failover on the observer. Repair the host, switch it on, and run the
+            playbook rejoin.
+          runbook_url: docs/alerts.md#fastfailoveracted
       - alert: BudgetBurnsFast
         expr: >-
           resilience:transaction_failed_ratio_1h > 14.4 * scalar(resilience:objective_failed_ratio) and

@@ -22,6 +22,10 @@ __observer_descriptor:
   patroni: >-
     {{ {'port': resilience_layout.hosts[resilience_layout.members[0]].settings.patroni_rest_port}
        | combine({'plain': not resilience_patroni_tls | bool} if resilience_patroni_config else {}) if resilience_ha_engine == 'patroni' else none }}
+  across_regions: "{{ resilience_ha_engine == 'patroni' and not resilience_layout.patroni_region }}"
+  fast_failover: >-
+    {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.observers | sort if resilience_layout.fast_failover else [],
+         name='name', address='address', port='fast_failover_port') }}
   etcd: >-
     {{ resilience_layout | fraiseql.resilience.of_hosts(resilience_layout.etcd | sort if resilience_ha_engine == 'patroni' else [],
          name='name', address='address', port='etcd_client_port') }}

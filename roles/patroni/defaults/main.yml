@@ -5,6 +5,8 @@ patroni_listen_address: "{{ '[::]' if ':' in resilience_address else '0.0.0.0' }
 patroni_rest_port: 8009
 # Region in which Patroni fails over and commits are confirmed. Empty means the first member's region.
 patroni_region: ""
+# Whether each commit waits for a standby in another region, so that Patroni survives the loss of a region by itself, and loses nothing.
+patroni_across_regions: false
 # Seconds after which the leader lock of a silent primary expires. Patroni's minimum is 20.
 patroni_ttl_seconds: 20
 # Seconds between two runs of Patroni's main loop.

@@ -24,6 +24,12 @@ argument_specs:
           Region in which Patroni fails over and commits are confirmed. Empty means the first member's region.
         type: str
         default: ""
+      patroni_across_regions:
+        description: >-
+          Whether each commit waits for a standby in another region, so that Patroni survives the loss of a region by itself, and loses
+          nothing.
+        type: bool
+        default: false
       patroni_ttl_seconds:
         description: Seconds after which the leader lock of a silent primary expires. Patroni's minimum is 20.
         type: int

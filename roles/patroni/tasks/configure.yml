@@ -3,6 +3,7 @@
   ansible.builtin.shell:
     cmd: |
       test -e {{ (resilience_host.postgresql.data ~ '/global/pg_control') | quote }} && echo data
+      grep -qs 'remote_region: admitted' /etc/patroni/config.yml && echo admitted
       systemctl is-active {{ resilience_patroni_unit | quote }}
       runuser --user=postgres -- psql -XAtq --dbname='dbname=postgres options=-csearch_path=pg_catalog' \
         --port={{ resilience_postgresql_port }} --command="SELECT CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
@@ -12,12 +13,20 @@
   changed_when: false
   check_mode: false
 
-- name: configure | Install the programs for switchovers with Patroni
+- name: configure | Install the programs for switchovers and rewinds with Patroni
   fraiseql.resilience.files:
     files:
-      - {dest: /usr/local/lib/fraiseql-resilience/switch_when_drained.py, copy: switch_when_drained.py, mode: "0755"}
+      - {dest: /usr/local/lib/fraiseql-resilience/switch_when_drained.py, program: switch_when_drained.py, mode: "0755"}
+      - {dest: /usr/local/lib/fraiseql-resilience/pg_rewind.py, copy: pg_rewind.py, mode: "0755"}
+      - {dest: /usr/local/lib/fraiseql-resilience/keep_rows, program: keep_rows.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/armed_state.py, copy: ../../replication/files/armed_state.py, mode: "0755"}
       - {dest: /usr/local/lib/fraiseql-resilience/gateway_word.py, copy: ../../replication/files/gateway_word.py, mode: "0755"}
+
+# The start guard and the rescue of diverged rows ask other members for their history.
+- name: configure | Write the password file for replication
+  ansible.builtin.include_role:
+    name: fraiseql.resilience.replication
+    tasks_from: passfile.yml
 
 - name: configure | Keep a former leader down if its disk is an old copy
   fraiseql.resilience.files:

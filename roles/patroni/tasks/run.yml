@@ -11,6 +11,19 @@
   # An adopted member keeps its units.
   when: not resilience_patroni_config or 'data' not in __patroni_there.stdout_lines
 
+- name: run | Save diverged rows before Patroni rewinds the member
+  when: not resilience_patroni_config
+  block:
+    - name: run | Write the units that save diverged rows
+      fraiseql.resilience.files:
+        files:
+          - {dest: /etc/systemd/system/resilience-keep-rows.socket, template: resilience-keep-rows.socket.j2}
+          - {dest: /etc/systemd/system/resilience-keep-rows@.service, template: resilience-keep-rows@.service.j2}
+
+    - name: run | Listen for Patroni's requests to save diverged rows
+      fraiseql.resilience.units:
+        names: [resilience-keep-rows.socket]
+
 # The primary comes first: Patroni makes a running primary the leader.
 - name: run | Start and enable Patroni on the primary
   ansible.builtin.systemd_service: &running

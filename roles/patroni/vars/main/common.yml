@@ -26,4 +26,4 @@ __patroni_pgbackrest:
   command: /usr/bin/pgbackrest --stanza={{ resilience_stanza }} --type=standby --delta restore
   keep_data: true
   no_params: true
-__patroni_is_remote: "{{ resilience_host.region != resilience_layout.patroni_region }}"
+__patroni_is_remote: "{{ resilience_layout.patroni_region not in ['', resilience_host.region] }}"

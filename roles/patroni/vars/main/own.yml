@@ -14,6 +14,11 @@ __patroni_shared_own:
   primary_start_timeout: 0
   synchronous_mode: "{{ resilience_protection != 'async' }}"
   synchronous_mode_strict: "{{ resilience_protection == 'sync_strict' }}"
+  # With as many as the largest region has members, at least one synchronous standby is in another region than the primary.
+  synchronous_node_count: >-
+    {{ 1 if resilience_layout.patroni_region
+       else resilience_layout.members | map('extract', resilience_layout.hosts) | groupby('region') | map('last') | map('length') | max }}
+  fraiseql_resilience_fast_failover: "{{ resilience_layout.fast_failover }}"
   slots: "{{ dict(__patroni_receivers | product([{'type': 'physical'}])) }}"
   postgresql: {use_pg_rewind: true, use_slots: true, parameters: "{{ __patroni_parameters }}"}
 # How a member logs in to another one.
@@ -60,6 +65,8 @@ __patroni_own:
     data_dir: "{{ resilience_host.postgresql.data }}"
     config_dir: "{{ resilience_host.postgresql.config }}"
     bin_dir: "{{ resilience_host.postgresql.bin }}"
+    # Patroni knows this setting from version 3.0.3 on.
+    bin_name: {pg_rewind: /usr/local/lib/fraiseql-resilience/pg_rewind.py}
     pgpass: /var/lib/fraiseql-resilience/patroni.pgpass
     authentication:
       superuser: {username: postgres}
@@ -76,6 +83,8 @@ __patroni_own:
       logging_collector: "on"
       log_directory: /var/log/postgresql
       log_filename: "postgresql-{{ resilience_host.postgresql.version }}-{{ resilience_postgresql_cluster_name }}.log"
-  tags:
-    nofailover: "{{ __patroni_is_remote }}"
-    nosync: "{{ __patroni_is_remote }}"
+  tags: >-
+    {{ {'nofailover': __patroni_is_excluded, 'nosync': __patroni_is_excluded}
+       | combine({'remote_region': 'excluded' if __patroni_is_excluded else 'admitted'} if __patroni_is_remote else {}) }}
+# A playbook admits the members of another region while that region has the primary.
+__patroni_is_excluded: "{{ __patroni_is_remote and 'admitted' not in __patroni_there.stdout_lines }}"
