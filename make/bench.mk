@@ -13,6 +13,7 @@ BUSY ?=
 # ONLY=continuity needs the evidence of `make drill`; RESILIENCE_EVIDENCE names another directory than evidence.
 # ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
 # ONLY=site_speed builds two labs in each round: from the last commit, and from an earlier one.
+# ONLY=fast_failover, needless_fences, patroni_switchover, patroni_disasters and region_lost_sync need ENGINE=patroni.
 # ONLY=ci runs `make test` on a clean clone of the last commit.
 ONLY ?=
 # ONLY=reported and ONLY=missing_parts take about 35 minutes each, on two labs. Each of their tests starts from a saved lab.

@@ -179,7 +179,8 @@
           ansible.builtin.debug:
             msg: >-
               {{ plan.msg }}; {{ fence.proof or 'NOT FENCED' }}; {{ carried.ahead_bytes ~ ' bytes of WAL come from ' ~ carried.holder
-              if carried.ahead_bytes | default(0) > 0 else 'no other host has more WAL' }}{{
+              if carried.ahead_bytes | default(0) > 0 else 'no other host has more WAL' if cluster.engine == 'manual'
+              else 'with Patroni, no WAL is copied from another host' }}{{
               '; the repository host ' ~ repository ~ ' is lost' ~ (' with its region' if in_lost_region else '') if repository_away else '' }}
           register: result_lines
           when: ansible_check_mode

@@ -216,7 +216,9 @@
       fraiseql.resilience.patroni:
         state: rearmed
       delegate_to: "{{ cluster.primary | default(inventory_hostname, true) }}"
-      when: resilience_layout.fast_failover
+      when: resilience_layout.fast_failover and gone | length == 0
+      vars:
+        gone: *gone
 
     # A lost primary may have archived its last segments to only one repository, or to none.
     - name: Copy missing WAL from other repositories, or from the primary

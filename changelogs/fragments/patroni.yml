@@ -7,3 +7,10 @@ major_changes:
 minor_changes:
   - >-
     gateway_hold - release clients after a second, not at the deadline, if the old primary still accepts writes and is not about to stop.
+  - fast_failover - new role. With ``resilience_fast_failover``, an observer fences a primary whose host is gone, and Patroni promotes within seconds.
+  - patroni - ``failover`` with a lost region, ``failback``, a switchover between regions, and a ``restore`` onto new hosts work with Patroni.
+  - patroni - with ``patroni_across_regions``, each commit waits for another region, and ``status`` shows for how long.
+  - patroni - rows that only one member has are saved before Patroni rewinds or rebuilds it.
+  - restore, switchover - do not wait for the leader lock of a primary that they have stopped.
+bugfixes:
+  - patroni - the start guard can log in to other members. It lacked the password file.

@@ -37,8 +37,6 @@ class Figure:
     reach: t.Callable[[float | None], float | None]
     reference: str = ""
     least: bool = False
-    #: The id of another figure whose samples are the reference.
-    beside: str = ""
 
 
 def unlimited(_reference: float | None) -> None:
@@ -54,6 +52,7 @@ def times(factor: float, plus: float) -> t.Callable[[float | None], float | None
 
 
 EARLIER = "the collection before decisions 0050 to 0052"
+ALONE = "Patroni alone, with its shortest lock of 20 s"
 FIGURES = (
     Figure("switchover_failed_transactions", "transactions",
            "planned switchover: failed client transactions",
@@ -61,20 +60,33 @@ FIGURES = (
     Figure("switchover_stall_seconds", "seconds",
            "planned switchover: longest time between two commits of a client", limit(1.2), "Patroni switchover"),
     Figure("host_lost_outage_seconds", "seconds",
-           "primary's host and disks lost: outage of clients (T7 − T1)", limit(10), "Patroni with its defaults"),
+           "primary's host and disks lost, a person acts at once: outage of clients", limit(10),
+           "Patroni with its defaults"),
     Figure("host_lost_rows", "rows",
            "primary's host and disks lost: lost acknowledged rows", limit(0), "Patroni with its defaults"),
-    Figure("patroni_host_lost_outage_seconds", "seconds",
-           "primary's host and disks lost, Patroni fails over: outage of clients",
-           unlimited, "playbook failover, started at once", beside="host_lost_outage_seconds"),
-    Figure("patroni_host_lost_rows", "rows",
-           "primary's host and disks lost, Patroni fails over: lost acknowledged rows", limit(0)),
-    Figure("region_lost_outage_seconds", "seconds", "primary's region cut off: outage of clients (T7 − T1)", limit(15)),
+    Figure("fast_failover_outage_seconds", "seconds",
+           "primary's host loses power, no person acts: outage of clients", times(0.25, 0), ALONE),
+    Figure("fast_failover_fence_seconds", "seconds", "of that outage: the lab's fence agent", unlimited),
+    Figure("fast_failover_rows", "rows",
+           "primary's host loses power, no person acts: lost acknowledged rows", limit(0), ALONE),
+    Figure("fast_failover_needless_fences", "fences",
+           "fast failover: fences during ten kinds of disturbances, under load", limit(0)),
+    Figure("patroni_switchover_stall_seconds", "seconds",
+           "switchover with Patroni: longest wait of a client", times(0.5, 0), "patronictl switchover"),
+    Figure("patroni_switchover_failed_transactions", "transactions",
+           "switchover with Patroni: failed client transactions", limit(0), "patronictl switchover"),
+    Figure("patroni_disasters_passed", "drills", "disasters that passed with Patroni", limit(9), least=True),
+    Figure("region_lost_sync_rows", "rows",
+           "region lost, standby 30 ms away confirms, no person acts: lost acknowledged rows", limit(0)),
+    Figure("region_lost_sync_outage_seconds", "seconds", "outage of clients in that case", unlimited),
+    Figure("region_lost_outage_seconds", "seconds",
+           "primary's region cut off, a person acts at once: outage of clients", limit(15)),
     Figure("diverged_rows_unaccounted", "rows",
            "region lost while 20 WAL segments ahead: acknowledged rows neither in the cluster nor in the kept data",
            limit(0)),
     Figure("partition_sync_rows", "rows", "primary isolated but running: lost acknowledged rows", limit(0)),
-    Figure("partition_outage_seconds", "seconds", "primary isolated but running: outage of clients", limit(15)),
+    Figure("partition_outage_seconds", "seconds",
+           "primary isolated but running, a person acts at once: outage of clients", limit(15)),
     Figure("partition_async_rows", "rows",
            "primary isolated, protection async, 2 s ahead of all standbys: lost acknowledged rows",
            limit(1), least=True),
@@ -346,7 +358,7 @@ def updated(
     for figure in FIGURES:
         before = rows.get(figure.id)
         if figure.id in ours:
-            compared = reference.get(figure.id) or _beside(figure, rows) or _known_reference(before)
+            compared = reference.get(figure.id) or _known_reference(before)
             rows[figure.id] = row(figure, ours[figure.id], compared, measured_at, command)
         elif figure.id in reference and before:
             rows[figure.id] = row(
@@ -356,11 +368,6 @@ def updated(
     # Remarks about replaced samples are removed.
     remarks = {name: text for name, text in known.get("remarks", {}).items() if name not in ours}
     return {"schema": SCHEMA, "machine": dict(machine), "remarks": remarks, "results": ordered}
-
-
-def _beside(figure: Figure, rows: t.Mapping[str, t.Mapping[str, t.Any]]) -> t.Sequence[float]:
-    samples: t.Sequence[float] = rows[figure.beside]["samples"] if figure.beside in rows else ()
-    return samples
 
 
 def _known_reference(before: t.Mapping[str, t.Any] | None) -> t.Sequence[float]:

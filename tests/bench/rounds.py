@@ -252,24 +252,8 @@ def key(attempt: t.Mapping[str, t.Any]) -> tuple[int, int]:
     return attempt["client"], attempt["seq"]
 
 
-def set_up_patroni_engine(bench: Bench) -> None:
-    """A lab cannot go back from patroni to manual. So this lab is new, and is removed afterwards."""
-    bench.play("lab_down")
-    bench.play("lab_up")
-    bench.play("site", *PATRONI)
-
-
 def remove(bench: Bench) -> None:
     bench.play("lab_down")
-
-
-def patroni_engine_host_lost(bench: Bench) -> Samples:
-    """Patroni fails over by itself. Gateway, probe and judgement are the same as in our own failover."""
-    report, _attempts = bench.drill("primary_host_lost", *PATRONI)
-    return {
-        "patroni_host_lost_outage_seconds": report["rto_seconds"],
-        "patroni_host_lost_rows": report["rpo"]["transactions"],
-    }
 
 
 def controls(bench: Bench) -> Samples:

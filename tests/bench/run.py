@@ -34,6 +34,7 @@ import ci
 import continuity_plans
 import execution_environment
 import exposure
+import fast_failover
 import fired
 import first_response
 import fleet_status
@@ -187,9 +188,15 @@ MEASUREMENTS = {
     "restore_5gb_in_place": Measurement(
         ours=rounds.restore_5gb_in_place, reference=rounds.raw_restore_5gb_in_place, before=rounds.sized(5)
     ),
-    "patroni_engine": Measurement(
-        ours=rounds.patroni_engine_host_lost, before=rounds.set_up_patroni_engine, after=rounds.remove, rounds=10
+    "fast_failover": Measurement(
+        ours=fast_failover.host_lost, reference=fast_failover.host_lost_alone, before=fast_failover.set_up, rounds=50
     ),
+    "needless_fences": Measurement(ours=fast_failover.disturbed, before=fast_failover.set_up, rounds=50),
+    "patroni_switchover": Measurement(
+        ours=fast_failover.switchover, reference=fast_failover.switchover_alone, before=fast_failover.set_up, rounds=10
+    ),
+    "patroni_disasters": Measurement(ours=fast_failover.disasters, rounds=1),
+    "region_lost_sync": Measurement(ours=fast_failover.region_lost, before=fast_failover.span_regions, rounds=10),
     "patroni": Measurement(reference=patroni.switchover_and_host_lost, before=patroni.set_up, after=patroni.remove),
 }
 

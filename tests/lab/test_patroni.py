@@ -59,6 +59,18 @@ def test_etcd_requires_a_certificate_and_a_login(lab: Lab) -> None:
         assert status == "400" and "user name is empty" in content
 
 
+def test_the_fast_failover_can_change_neither_settings_nor_synchronous_standbys(lab: Lab) -> None:
+    [observer] = lab.group("observers")
+    own = json.loads(lab.said(observer, "cat /etc/fraiseql-resilience/fast_failover.json"))["fencing"]["etcd"]
+    ctl = "ETCDCTL_USER=fencer:{password} etcdctl --cacert {cacert} --cert {cert} --key {key}".format_map(own)
+    ctl += f" --endpoints https://{observer}:2379"
+    assert lab.said(observer, f"{ctl} get --print-value-only /service/lab/leader") == lab.primary
+    for key in ("config", "sync", "members/other"):
+        assert "permission denied" in lab.on(observer).run(f"{ctl} put /service/lab/{key} x").stderr
+    for member in lab.members:
+        assert json.loads(lab.said(member, "cat /etc/fraiseql-resilience/fast_failover.json"))["fencing"] is None
+
+
 def test_etcd_starts_again_after_any_exit(lab: Lab) -> None:
     """Debian's unit starts it again only after a signal that it cannot handle. On a full disk, it exits."""
     host, ask = lab.group("etcd")[0], "systemctl show --value --property=MainPID etcd.service"

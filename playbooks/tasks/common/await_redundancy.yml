@@ -12,8 +12,6 @@
 
     - name: common | await_redundancy | Admit or exclude the members outside of Patroni's home region
       ansible.builtin.include_tasks: ../engine_patroni/follow_region.yml
-      vars:
-        serving: "{{ cluster.primary }}"
       when: cluster.primary is not none
 
 - name: common | await_redundancy | Wait until the standbys stream from the primary

@@ -1,9 +1,9 @@
 ---
 # Included on the observer once the members of a lost region are fenced. Needs: plan, fence_unproven.
-- name: engine_patroni | promote | Let Patroni use the members of the remaining region
-  ansible.builtin.include_tasks: follow_region.yml
-  vars:
-    serving: "{{ plan.candidate }}"
+- name: engine_patroni | promote | Let Patroni use the chosen standby, and no other one yet
+  fraiseql.resilience.patroni:
+    state: admitted
+  delegate_to: "{{ plan.candidate }}"
 
 - name: engine_patroni | promote | Let Patroni promote the chosen standby
   fraiseql.resilience.patroni:

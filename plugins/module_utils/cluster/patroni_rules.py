@@ -45,6 +45,9 @@ class Keys:
         except (KeyError, TypeError, ValueError):
             return {}
 
+    def without(self, name: str) -> Keys:
+        return Keys({other: key for other, key in self.found.items() if other != name})
+
     @property
     def leader(self) -> str | None:
         return self.found["leader"].value if "leader" in self.found else None

@@ -100,6 +100,13 @@ class Request:
         return self.kind in ("cut", "isolated")
 
     @property
+    def needs_person(self) -> bool:
+        """Whether the playbook failover fences and promotes. Otherwise, it waits for Patroni."""
+        return self.cluster["engine"] == "manual" or bool(
+            self.scenario == "region_lost" and self.layout["patroni_region"]
+        )
+
+    @property
     def protection(self) -> str:
         return str(self.layout["hosts"][self.cluster["primary"]]["settings"]["resilience_protection"])
 
@@ -201,7 +208,9 @@ def _of_spare(request: Request) -> t.Iterator[str]:
 
 
 def _of_fencing(request: Request) -> t.Iterator[str]:
-    if not request.is_cut or request.cluster["engine"] != "manual":
+    if request.scenario == "region_lost" and request.layout["engine"] == "patroni" and not _is_ours(request):
+        yield "no playbook moves the primary of an adopted Patroni to another region"
+    if not request.is_cut or not request.needs_person:
         return
     primary = request.cluster["primary"]
     quorum = request.layout["hosts"][primary]["quorum"]
@@ -211,6 +220,10 @@ def _of_fencing(request: Request) -> t.Iterator[str]:
     members = [host for host in request.victims if host in request.layout["members"]]
     if not by_quorum and (lacking := [host for host in members if host not in request.fenceable]):
         yield f"the failover could not fence {', '.join(lacking)} without resilience_fence_agent"
+
+
+def _is_ours(request: Request) -> bool:
+    return not request.layout["hosts"][request.cluster["primary"]]["settings"]["resilience_patroni_config"]
 
 
 def _stores(request: Request) -> list[int]:
@@ -230,7 +243,9 @@ def _lines(request: Request, seconds: int) -> t.Iterator[str]:
         yield "To end it earlier, run this playbook with -e resilience_drill_mode=abort."
     if scenario.hits == "region":
         yield "Afterwards, the playbook failback moves the primary to the cluster's home region, with a switchover."
-    if victims and request.cluster["engine"] == "manual":
+    if victims and request.is_cut and request.layout["fast_failover"]:
+        yield f"The fast failover switches {victims[0]} off with the fence agent. No timer switches it on again."
+    if victims and request.needs_person:
         off = [
             host for host in victims if request.is_cut and host in {*request.fenceable} & {*request.layout["members"]}
         ]
@@ -251,12 +266,14 @@ def _outage(request: Request, scenario: Scenario) -> str:
 def _loss(request: Request) -> str:
     if not request.victims:
         return "none"
-    if request.scenario == "region_lost" or request.protection == "async":
+    if (request.scenario == "region_lost" and request.needs_person) or request.protection == "async":
         return "the newest commits, which the promoted standby lacks. The old primary keeps their rows in a file"
     return "no acknowledged commit. Open transactions fail, and unlogged tables lose their rows"
 
 
 def _not_tested(request: Request) -> t.Iterator[str]:
+    if request.victims and request.needs_person:
+        yield "The time until a person acts. The RTO assumes that the recovery starts in the second of the outage"
     if request.scenario == "primary_host_lost" and request.is_cut:
         yield "The loss of the primary's disks, and a new host in its place"
     if request.scenario == "spare_restore":

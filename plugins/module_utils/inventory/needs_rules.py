@@ -30,8 +30,10 @@ SERVICES: t.Final = {
     "health_port": Service("health", ("members",), ("gateways", "observers")),
     "gateway_port": Service("gateway", ("gateways",), ("observers",)),
     "patroni_rest_port": Service("patroni", ("members",), ("members", "observers")),
-    "etcd_client_port": Service("etcd", ("etcd",), ("members",)),
-    "fast_failover_port": Service("fast_failover", ("members", "gateways"), ("members", "gateways", "observers")),
+    "etcd_client_port": Service("etcd", ("etcd",), ("members", "observers")),
+    "fast_failover_port": Service(
+        "fast_failover", ("members", "gateways", "observers"), ("members", "gateways", "observers")
+    ),
     "etcd_peer_port": Service("etcd", ("etcd",), ("etcd",)),
     "monitoring_node_port": Service("monitoring", ("members", "repositories", "gateways"), ("observers",)),
     "monitoring_postgres_port": Service("monitoring", ("members",), ("observers",)),

@@ -20,6 +20,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.layo
 
 #: A primary, and a member to promote.
 PATRONI_MEMBERS: t.Final = 2
+#: The hosts that must miss a primary before it is fenced.
+WITNESSES: t.Final = 2
 NAME: t.Final = re.compile("[A-Za-z0-9][A-Za-z0-9._-]*")
 #: PostgreSQL cuts off longer names.
 LONGEST_NAME: t.Final = 63
@@ -169,6 +171,8 @@ def _across_regions(layout: Layout, host: Host) -> Iterator[str]:
 def _fast_failover(layout: Layout, host: Host) -> Iterator[str]:
     if layout["engine"] != "patroni" or host["settings"]["resilience_patroni_config"]:
         yield "resilience_fast_failover needs resilience_ha_engine: patroni, with a Patroni that is not adopted"
+    if len({*layout["members"], *layout["gateways"], *layout["observers"]}) <= WITNESSES:
+        yield "resilience_fast_failover needs three members, gateways or observers: two must miss the primary"
     if lacking := sorted({*layout["members"]} - {*layout["fenceable"]}):
         yield f"resilience_fast_failover needs resilience_fence_agent for {', '.join(lacking)}"
 

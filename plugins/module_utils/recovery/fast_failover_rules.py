@@ -39,6 +39,13 @@ def stand_down(keys: Keys) -> str:
     return next((reason for reason, applies in reasons.items() if applies), "")
 
 
+def overtaken(before: Keys, now: Keys) -> str:
+    """Why the lock of ``before`` is no longer this service's business; empty if it is."""
+    if now.revision("leader") != before.revision("leader"):
+        return "the lock has expired meanwhile"
+    return "a person has taken over" if now.json("config").get("pause") or now.json("failover") else ""
+
+
 def heirs(keys: Keys) -> list[str]:
     """The members that Patroni would promote without a person."""
     synchronous = keys.json("config").get("synchronous_mode")

@@ -81,9 +81,13 @@ def installed(agent: str) -> str:
     return found
 
 
-def by_agent(agent: Agent, member: str, timeout: float, *, check_mode: bool, run: Runner) -> tuple[bool, str]:
+def by_agent(
+    agent: Agent, member: str, timeout: float, *, check_mode: bool, run: Runner,
+    last_look: t.Callable[[], None] = lambda: None,
+) -> tuple[bool, str]:  # fmt: skip
     """Switch the host off with its fence agent, and ask the agent to confirm it.
 
+    :param last_look: raises an error if the host need not be switched off any more. An agent can be slow.
     :raises UnknownError: the agent does not confirm that the host is off.
     """
     proof = f"the fence agent {Path(agent.path).name} says that {member} is off"
@@ -99,6 +103,7 @@ def by_agent(agent: Agent, member: str, timeout: float, *, check_mode: bool, run
         )
     if check_mode:
         return True, f"the fence agent {Path(agent.path).name} answers, and would switch {member} off"
+    last_look()
     off = _asked(agent, "off", member, timeout, run)
     after = _asked(agent, "status", member, timeout, run)
     if after != STATUS_OFF:

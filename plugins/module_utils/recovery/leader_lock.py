@@ -63,4 +63,10 @@ def take_over(member: Member, fenced: t.Collection[str], etcd: Etcd, timeout: fl
         own = api.get("patroni") if keys.leader == name else {}
         return own.get("timeline") if own.get("role") in ("primary", "master") else None
 
-    return poll(promoted, timeout=timeout, interval=POLL_SECONDS, what=f"Patroni has promoted {name}")
+    try:
+        return poll(promoted, timeout=timeout, interval=POLL_SECONDS, what=f"Patroni has promoted {name}")
+    finally:
+        # The request has no lease. Patroni would follow it days later.
+        with contextlib.suppress(UnknownError):
+            if (left := etcd.read()).leader is None and left.json("failover") == {"member": name}:
+                etcd.change(left, {"failover": None})

@@ -11,10 +11,13 @@ from __future__ import annotations
 
 import contextlib
 import errno
+import fcntl
 import json
 import select
 import socket
 import socketserver
+import struct
+import termios
 import threading
 import time
 import typing as t
@@ -28,6 +31,8 @@ UNANSWERED = (errno.EINPROGRESS, errno.EHOSTUNREACH, errno.ENETUNREACH, errno.EH
 LONGEST_ANSWER = 65536
 #: Hosts that ask keep their connection. The server closes an idle one after this many seconds.
 IDLE_SECONDS = 60
+#: More clients would use the file descriptors that this host needs for its own attempts.
+MOST_CLIENTS = 200
 
 
 class Line(threading.Thread):
@@ -53,18 +58,31 @@ class Line(threading.Thread):
 
     def run(self) -> None:
         while True:
-            waits = ATTEMPT_SECONDS if self._connection and not self.silent_seconds else 0
-            if self._answers(waits):
+            waited = ATTEMPT_SECONDS if self._connection and not self.silent_seconds else 0
+            if self._answers(waited):
                 self.silent_seconds = 0.0
-            elif is_silent(self._address, self._ports, ATTEMPT_SECONDS):
-                self.silent_seconds = (
-                    None if self.silent_seconds is None else self.silent_seconds + waits + ATTEMPT_SECONDS
-                )
-                continue
-            else:
+            elif not is_silent(self._address, self._ports, ATTEMPT_SECONDS):
                 self.silent_seconds = 0.0
                 self._connect()
+            elif self._acknowledges():
+                self.silent_seconds = 0.0
+            else:
+                if self.silent_seconds is not None:
+                    self.silent_seconds += waited + ATTEMPT_SECONDS
+                continue
             time.sleep(PAUSE_SECONDS)
+
+    def _acknowledges(self) -> bool:
+        """Whether the host's kernel has received all bytes. Sends one more, for the next attempt."""
+        if self._connection is None:
+            return False
+        try:
+            [unacknowledged] = struct.unpack("i", fcntl.ioctl(self._connection, termios.TIOCOUTQ, bytes(4)))
+            self._connection.sendall(b".")
+        except OSError:
+            self._close()
+            return False
+        return bool(unacknowledged == 0)
 
     def _connect(self) -> None:
         self._close()
@@ -96,9 +114,10 @@ class Line(threading.Thread):
 def _answer(connection: socket.socket) -> dict[str, t.Any]:
     with connection.makefile("rb") as stream:
         answer = json.loads(stream.readline(LONGEST_ANSWER))
-    if not isinstance(answer, dict):
-        raise ValueError("this is no answer of a witness")  # noqa: TRY004
-    return answer
+    silent = answer.get("silent") if isinstance(answer, dict) else None
+    if not isinstance(silent, dict) or not all(isinstance(one, float | None) for one in silent.values()):
+        raise ValueError("this is no answer of a witness")
+    return dict(answer)
 
 
 def ask(address: str, port: int, timeout: float) -> dict[str, t.Any] | None:
@@ -133,17 +152,21 @@ def is_silent(address: str, ports: t.Iterable[int], seconds: float) -> bool:
 
 
 def serve(address: str, port: int, answer: t.Callable[[], t.Mapping[str, t.Any]]) -> None:
-    """In a thread, answer each byte with one line of JSON.
+    """In a thread, answer each question mark with one line of JSON.
 
     :raises OSError: the port is taken.
     """
+    seats = threading.Semaphore(MOST_CLIENTS)
 
     class Handler(socketserver.BaseRequestHandler):
         def handle(self) -> None:
+            if not seats.acquire(blocking=False):
+                return
             self.request.settimeout(IDLE_SECONDS)
             with contextlib.suppress(OSError):
-                while self.request.recv(1):
-                    self.request.sendall(json.dumps(answer()).encode() + b"\n")
+                while byte := self.request.recv(1):
+                    self.request.sendall(json.dumps(answer()).encode() + b"\n" if byte == b"?" else b"")
+            seats.release()
 
     class Server(socketserver.ThreadingTCPServer):
         address_family = socket.getaddrinfo(address, port, type=socket.SOCK_STREAM)[0][0]

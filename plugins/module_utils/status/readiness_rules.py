@@ -20,6 +20,7 @@ from datetime import datetime
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import verified_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import commit_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import REMOTE
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.serving_rules import Serving, listed
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
@@ -161,7 +162,11 @@ def judge(
         "verifications": [verification_line(one, now) for one in (forecast or {}).get("verified", [])],
         "forecasts": forecast_lines(forecast),
         "forecast_errors": {name: one for name, one in (forecast or {}).get("errors", {}).items() if name != "tests"},
-        "warnings": [*commit_warnings(cluster, protection), *(forecast or {}).get("warnings_told", [])],
+        "warnings": [
+            *commit_warnings(cluster, protection),
+            *region_warnings(cluster),
+            *(forecast or {}).get("warnings_told", []),
+        ],
         "objectives": dict(objectives),
     }
 
@@ -236,6 +241,15 @@ def region_checks(cluster: Facts | None) -> t.Iterator[Check]:
         else:
             said = "no synchronous standby is in another region, so the loss of this region would lose commits"
             yield Check(name, Verdict.FAILED, said, MEMBERS)
+
+
+def region_warnings(cluster: Facts | None) -> t.Iterator[dict[str, str]]:
+    """A switchover into another region may have stopped after it had admitted its candidate."""
+    regions = {one["name"]: one["region"] for one in (cluster or {}).get("members", [])}
+    for name, one in ((cluster or {}).get("patroni") or {}).get("members", {}).items():
+        if one["tags"].get(REMOTE) == "admitted" and regions.get(name) != regions.get((cluster or {})["primary"]):
+            detail = f"Patroni may promote {name} although it is in another region. The playbook rejoin ends that"
+            yield {"code": "reserve_admitted", "detail": detail}
 
 
 def commit_warnings(cluster: Facts | None, protection: str) -> t.Iterator[dict[str, str]]:

@@ -7,17 +7,20 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import json
 import sys
+import threading
 import time
 import typing as t
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.etcd import Etcd
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files, prometheus
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fast_failover, fencing, witness
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fast_failover, witness
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fast_failover_rules as rules
 
 SETTINGS = "/etc/fraiseql-resilience/fast_failover.json"
@@ -25,6 +28,9 @@ SETTINGS = "/etc/fraiseql-resilience/fast_failover.json"
 READ_SECONDS, LOOK_SECONDS = 2.0, 0.05
 #: Seconds that each host of etcd has. The lost primary may be one of them.
 ETCD_SECONDS = 1.0
+#: Seconds between two trials of the fence agents: if all work, and otherwise.
+TRIAL_SECONDS, RETRIAL_SECONDS = 300, 5
+UNTRIED = "its fence agent is not tried yet"
 
 
 class Service:
@@ -37,10 +43,12 @@ class Service:
             name: witness.Line(*fast_failover.place_of(settings, name)) for name in asked if name != settings["host"]
         }
         self._obstacle, self._said = "it has not read etcd yet", ""
+        #: For each other member, why its fence agent cannot be trusted.
+        self._agents = {name: UNTRIED for name in self._silent() if settings["fencing"]}
 
     def answer(self) -> dict[str, t.Any]:
         unheard = sorted(name for name, line in self.lines.items() if line.told() is None)
-        return {"silent": self._silent(), "obstacle": self._obstacle, "unheard": unheard}
+        return {"silent": self._silent(), "obstacle": self._obstacle, "unheard": unheard, "agents": self._agents}
 
     def views(self) -> rules.Views:
         told = {name: line.told() for name, line in self.lines.items()}
@@ -49,7 +57,10 @@ class Service:
     def watch(self) -> t.NoReturn:
         etcd = Etcd(self._settings["cluster"], self._settings["fencing"]["etcd"], ETCD_SECONDS)
         fencer = fast_failover.Fencer(self._settings, etcd, self.views, run)
-        fencer.seal_interrupted()
+        threading.Thread(target=self._try_agents, daemon=True).start()
+        # A full disk must not end the witness.
+        with contextlib.suppress(OSError, ResilienceError):
+            fencer.seal_interrupted()
         while True:
             leader = self._look(fencer)
             end = time.monotonic() + READ_SECONDS
@@ -61,15 +72,28 @@ class Service:
         """Returns the leader."""
         try:
             keys = fencer.etcd.read()
-            self._obstacle = rules.stand_down(keys)
-            gone = self._misses(keys.leader, rules.SILENT_SECONDS)
+            self._obstacle = rules.stand_down(keys) or self._agents.get(str(keys.leader), "it runs on the primary")
+            gone = not self._obstacle and self._misses(keys.leader, rules.SILENT_SECONDS)
             self._say(fencer.act(keys) if gone else self._obstacle or f"watching {keys.leader}")
             self._publish(keys.json(rules.FENCED))
-        except ResilienceError as error:
-            self._obstacle = error.message
-            self._say(error.message)
+        except (OSError, ResilienceError) as error:
+            self._obstacle = getattr(error, "message", str(error))
+            self._say(self._obstacle)
             return None
         return keys.leader
+
+    def _try_agents(self) -> None:
+        """An agent's answer counts only if its host has answered before and after it."""
+        while True:
+            for name in self._agents:
+                place = fast_failover.place_of(self._settings, name)
+                if witness.is_silent(*place, READ_SECONDS):
+                    problem = self._agents[name].replace(UNTRIED, f"{name} has never answered")
+                else:
+                    problem = fast_failover.agent_problem(self._settings, name, run)
+                    problem = self._agents[name] if problem and witness.is_silent(*place, READ_SECONDS) else problem
+                self._agents[name] = problem
+            time.sleep(RETRIAL_SECONDS if any(self._agents.values()) else TRIAL_SECONDS)
 
     def _silent(self) -> dict[str, float | None]:
         return {name: line.silent_seconds for name, line in self.lines.items() if name in self._settings["members"]}
@@ -91,23 +115,27 @@ class Service:
 
 
 def check(settings: t.Mapping[str, t.Any]) -> list[str]:
-    """What would keep this observer from acting. All members run when the role asks."""
-    problems = []
+    """What keeps the running service from fencing. It has tried the agents itself, within its sandbox."""
+    address, ports = fast_failover.place_of(settings, settings["host"])
+    patience = (len(settings["members"]) + 1) * settings["fencing"]["timeout"]
+
+    def tried() -> list[str] | None:
+        told = witness.ask(address, ports[0], READ_SECONDS)
+        return (
+            None if told is None or UNTRIED in told["agents"].values() else list(filter(None, told["agents"].values()))
+        )
+
     try:
         Etcd(settings["cluster"], settings["fencing"]["etcd"]).read()
-        for name in settings["members"]:
-            code = fast_failover.agent_of(settings, name).ask("status", settings["fencing"]["timeout"], run)
-            if code != fencing.STATUS_ON and not witness.is_silent(*fast_failover.place_of(settings, name), 1):
-                problems.append(f"{name} runs, but the action status of its fence agent ended with exit code {code}")
+        return poll(tried, timeout=patience, interval=0.2, what="the service has tried each fence agent")
     except ResilienceError as error:
-        problems.append(error.as_result()["msg"])
-    return problems
+        return [error.message]
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--settings", type=Path, default=Path(SETTINGS))
-    parser.add_argument("--check", action="store_true", help="try etcd and the fence agents, and change nothing")
+    parser.add_argument("--check", action="store_true", help="say whether the running service could fence each member")
     given = parser.parse_args()
     settings = json.loads(given.settings.read_text(encoding="utf-8"))
     if given.check:

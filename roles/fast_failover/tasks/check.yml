@@ -1,9 +1,7 @@
 ---
-- name: check | Ask etcd and the fence agents as the service does
+- name: check | Wait until the service has tried the fence agents
   ansible.builtin.command:
-    argv: [runuser, "--user={{ __fast_failover_user }}", "--group={{ __fast_failover_user }}", "--supp-group={{ resilience_host.monitoring_tls.group }}",
-           --, "{{ __fast_failover_program }}", --check]
-    chdir: /
+    argv: ["{{ __fast_failover_program }}", --check]
   register: __fast_failover_checked
   changed_when: false
   failed_when: false

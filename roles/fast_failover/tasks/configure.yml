@@ -25,8 +25,10 @@
     - name: configure | Copy fence agents that belong to no package
       fraiseql.resilience.files:
         files:
-          - {dest: "{{ __fast_failover_copies }}/{{ item | basename }}", copy: "{{ item }}", group: "{{ __fast_failover_user }}", mode: "0750"}
-      loop: "{{ __fast_failover_agents | map(attribute='path') | select('match', '/(?!usr/)') | unique }}"
+          - {dest: "{{ __fast_failover_copies }}/{{ item.0 }}", directory: true, mode: "0755"}
+          - {dest: "{{ __fast_failover_copies }}/{{ item.0 }}/{{ item.1 | basename }}", copy: "{{ item.1 }}", group: "{{ __fast_failover_user }}", mode: "0750"}
+      loop: "{{ resilience_layout.members | zip(__fast_failover_agents | map(attribute='path')) | selectattr('1', 'match', '/(?!usr/)') }}"
+      notify: Restart the fast failover
       # A script may contain a password.
       diff: false
 

@@ -65,13 +65,6 @@ def test_a_remark_is_removed_with_its_samples() -> None:
     assert content["remarks"] == {"rto_error_seconds": "kept"}
 
 
-def test_a_figure_can_be_the_reference_of_another_one() -> None:
-    known = results.updated({}, {"host_lost_outage_seconds": [6.0, 7.0]}, {}, {}, "before", "make bench x")
-    found = updated({"patroni_host_lost_outage_seconds": [23.0, 22.0]}, known=known)
-    row = found["patroni_host_lost_outage_seconds"]
-    assert (row["reference"]["samples"], row["reference"]["median"], row["reached"]) == ([6.0, 7.0], 6.5, None)
-
-
 def test_a_restore_of_5_gb_is_compared_with_a_restore_by_hand() -> None:
     def reached(ours: float) -> bool:
         return updated({"repo2_restore_5gb_seconds": [ours]}, {"repo2_restore_5gb_seconds": [100.0]})[

@@ -17,26 +17,41 @@ from types import ModuleType, SimpleNamespace
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
+
 ROLES = Path(__file__).resolve().parents[4] / "roles"
 
 
-@pytest.mark.parametrize(
-    ("answer", "result"),
-    [((200, "Switched"), ("switched", "")), ((412, "no match"), ("failed", "Patroni answers 412: no match"))],
-)
-def test_senders_are_ended_while_patroni_stops_the_primary(
-    monkeypatch: pytest.MonkeyPatch, answer: tuple[int, str], result: tuple[str, str]
-) -> None:
+@pytest.fixture
+def program(monkeypatch: pytest.MonkeyPatch) -> dict[str, t.Any]:
     monkeypatch.setitem(sys.modules, "psycopg", ModuleType("psycopg"))
     # On a member, all files are in one folder.
     monkeypatch.syspath_prepend(ROLES / "replication/files")
-    switch = runpy.run_path(str(ROLES / "patroni/files/switch_when_drained.py"))["Switch"]
+    return dict(runpy.run_path(str(ROLES / "patroni/files/switch_when_drained.py")))
+
+
+@pytest.mark.parametrize("result", [("switched", ""), ("failed", "no match")])
+def test_senders_are_ended_while_patroni_stops_the_primary(
+    program: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch, result: tuple[str, str]
+) -> None:
     ended = threading.Event()
 
-    def ask(_member: t.Any, request: dict[str, str]) -> tuple[int, str]:
-        assert request == {"leader": "pg-a1", "candidate": "pg-a2"}
+    def ask(_primary: t.Any) -> None:
         assert ended.wait(30), "a sender blocks the shutdown"
-        return answer
+        if result[1]:
+            raise RefusedError(result[1])
 
-    monkeypatch.setitem(switch.act.__globals__, "ask", ask)
-    assert switch().act(SimpleNamespace(member={"name": "pg-a1"}, candidate="pg-a2", end_senders=ended.set)) == result
+    monkeypatch.setitem(program["Switch"].act.__globals__, "ask", ask)
+    primary = SimpleNamespace(end_senders=ended.set, has_ended=lambda: True, unarchived=list)
+    assert program["Switch"]().act(primary) == result
+
+
+def test_segments_that_the_archiver_has_left_are_archived(program: dict[str, t.Any], tmp_path: Path) -> None:
+    status, name = tmp_path / "pg_wal" / "archive_status", "0" * 23 + "7"
+    status.mkdir(parents=True)
+    (status / f"{name}.ready").touch()
+    (status.parent / name).write_text("WAL")
+    primary = SimpleNamespace(data=tmp_path, has_ended=lambda: True, unarchived=lambda: [name])
+    program["archive_the_rest"](primary, "cp %p %f.100%%f")
+    assert (tmp_path / f"{name}.100%f").read_text() == "WAL"
+    assert [one.suffix for one in status.iterdir()] == [".done"]

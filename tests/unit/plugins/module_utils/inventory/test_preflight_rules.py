@@ -15,6 +15,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.inventory.pref
 
 WHOLE = {"resilience_ha_engine": "patroni", "resilience_monitoring": True}
 ONLY_MEMBERS = {"repositories": [], "observers": [], "gateways": [], "etcd": [], "pgbackrest_repositories": STORES}
+FAST = {"resilience_fast_failover": True, "resilience_fence_agent": {"path": "fence_ipmilan"}}
+ACROSS = {"patroni_across_regions": True, "etcd": ["a1", "b1", "obs"]}
 RECEIVER = {"pgbackrest_receiver_enabled": "true"}
 
 
@@ -22,6 +24,7 @@ RECEIVER = {"pgbackrest_receiver_enabled": "true"}
     "given",
     [
         WHOLE,
+        {**WHOLE, **FAST, **ACROSS},
         {"etcd": [], "observers": [], "gateways": [], "resilience_objectives": {"rpo_seconds": 0}},
         {**WHOLE, "resilience_patroni_config": "/etc/patroni.yml", "etcd": []},
         {**WHOLE, "observers": ["b1"]},
@@ -50,6 +53,10 @@ def test_a_possible_cluster_passes(given: dict[str, t.Any]) -> None:
         ("obs", {"etcd": ["a1", "b1", "repo", "obs"]}, "odd number"),
         ("a1", {"patroni_region": "b"}, "region b has fewer than two"),
         ("a1", {"members": ["b1", "a1", "a2"]}, "region b has fewer than two"),
+        ("a1", {"resilience_fast_failover": True}, "needs resilience_fence_agent for a1"),
+        ("a1", {**FAST, "resilience_patroni_config": "/etc/patroni.yml"}, "not adopted"),
+        ("a1", {**ACROSS, "resilience_protection": "async"}, "sync or sync_strict"),
+        ("a1", {**ACROSS, "etcd": ["a1", "a2", "b1"]}, "a majority of etcd outside"),
         ("a1", {"postgresql_bootstrap_member": "repo"}, "postgresql_bootstrap_member is repo"),
         ("other", {}, "must name the group of other"),
         ("a1", {"resilience_postgresql_cluster_name": "main-2"}, "is main-2"),
