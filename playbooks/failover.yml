@@ -130,13 +130,10 @@
             next_step: repair the connection to {{ repository }}, or accept the loss with -e resilience_accept_loss=<reason>
             next_variables: {resilience_accept_loss: "{{ repository }} does not answer"}
 
-        - name: Check that Patroni could promote the chosen standby
+        - name: Check that etcd has kept its quorum without the lost region
           fraiseql.resilience.patroni:
-            state: promoted
-            accepted_loss: "{{ resilience_accept_loss }}"
+            state: listed
           delegate_to: "{{ plan.candidate | default(repository) }}"
-          check_mode: true
-          changed_when: false
           when: cluster.engine == 'patroni'
 
         - name: Add the member to promote to the plan in AWX

@@ -83,6 +83,12 @@
       vars:
         silent: "{{ prepared | rejectattr('setup_marks.rc', 'defined') | map(attribute='inventory_hostname') }}"
 
+    - name: Check that etcd has kept its quorum without the lost region
+      fraiseql.resilience.patroni:
+        state: listed
+      delegate_to: "{{ restore.member }}"
+      when: cluster.engine == 'patroni' and restore.given_up | length > 0 and not (member_is_new and ansible_check_mode)
+
     - name: Check that the restore can reach its target
       ansible.builtin.include_tasks: tasks/restore/check_restore.yml
 

@@ -37,12 +37,13 @@ options:
       - V(forgotten) removes the cluster's state from etcd after all members have stopped. Patroni then starts again
         with the existing data. The module waits until the last leader's lease has expired, unless it is O(fenced).
       - V(admitted) lets Patroni promote and wait for this member outside of the home region. V(excluded) ends that.
-      - V(promoted) lets Patroni promote this member, whatever WAL it lacks. Check mode tests whether etcd answers.
+      - V(promoted) lets Patroni promote this member, whatever WAL it lacks.
+      - V(listed) changes nothing, and fails unless the cluster can be read from etcd.
       - V(rearmed) lets the fast failover fence a primary again.
     type: str
     required: true
     choices: [configured, armed, switched, paused, reinitialized, restarted, forgotten, admitted, excluded, promoted,
-              rearmed]
+              rearmed, listed]
   fenced:
     description: Members that are proven to be stopped, so that their leader lock need not expire.
     type: list
@@ -142,6 +143,9 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     state = given["state"]
     if state == "configured":
         return configure(api, given["config"], given["timeout"], check_mode)
+    if state == "listed":
+        patroni.demand_listed(member, run)
+        return {"changed": False}
     if state in ("promoted", "rearmed"):
         return {"changed": in_etcd(member, given, check_mode)}
     if check_mode:
@@ -247,6 +251,7 @@ def main() -> None:
                     "excluded",
                     "promoted",
                     "rearmed",
+                    "listed",
                 ],
             },
             "fenced": {"type": "list", "elements": "str", "default": []},

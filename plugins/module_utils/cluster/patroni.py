@@ -13,6 +13,7 @@ from http import HTTPStatus
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_yaml
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.etcd import Etcd
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni_rules import (
     REMOTE,
     RESERVE,
@@ -229,6 +230,14 @@ def end_trial(
         except ResilienceError:
             if address == addresses[-1]:
                 raise
+
+
+def demand_listed(member: t.Mapping[str, t.Any], run: Runner) -> None:
+    """:raises ResilienceError: etcd has no quorum. Patroni's REST API would still answer from its cache."""
+    if "config" in member["patroni"]:
+        run(["patronictl", "--config-file", member["patroni"]["config"], "list"], timeout=30, user=USER)
+    else:
+        Etcd.of_patroni(CONFIG, run).read()
 
 
 def pause(cluster: str, timeout: float, *, run: Runner, config: str = CONFIG) -> None:

@@ -115,13 +115,6 @@ def _given_up(
     :raises RefusedError: the region answers, or its loss is not accepted.
     """
     lost, seen = asked.lost_region, cluster["members"]
-    if cluster["engine"] != "manual":
-        raise InputError(
-            f"a cluster with resilience_ha_engine={cluster['engine']} cannot be restored without region {lost}:"
-            " etcd may have lost its quorum with this region",
-            next_step="switch the remaining members to resilience_ha_engine=manual (see 'Roll-back' in the README of"
-            " role patroni), then run this command again",
-        )
     given_up = [dict(member) for member in seen if str(member["region"]) == lost]
     if not given_up:
         raise InputError(

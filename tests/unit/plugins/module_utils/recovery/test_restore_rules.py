@@ -98,7 +98,6 @@ def test_the_repository_stays_if_another_region_is_lost() -> None:
 @pytest.mark.parametrize(
     ("error", "said", "region", "seen"),
     [
-        (InputError, "etcd may have lost its quorum with this region", "a", cluster(engine="patroni")),
         (InputError, "Possible: a, b", "z", cluster()),
         (RefusedError, "region a is not lost: pg-a2 answers", "a", cluster(pg_a2="standby")),
         (RefusedError, "region a is not lost: pg-a1, pg-a2 answer[.]", "a", cluster(pg_a1="primary", pg_a2="standby")),
