@@ -38,7 +38,7 @@ def test_no_control_starts_if_no_commit_waits_for_a_standby(bench: Bench) -> Non
     assert "cancelled_wait needs" in said and "Inject the fault that" not in said
 
 
-@pytest.mark.parametrize("scenario", ["standby_lost", "gateway_down", "primary_unresponsive"])
+@pytest.mark.parametrize("scenario", ["standby_lost", "gateway_down", "primary_crash", "primary_unresponsive"])
 def test_a_drill_by_hand_proves_a_recovery_while_its_fault_lasts(bench: Bench, scenario: str) -> None:
     with staged(bench.lab, bench.folder, at_home=True):
         bench.play("drill", "-e", "resilience_drill_mode=hand", scenario=scenario)

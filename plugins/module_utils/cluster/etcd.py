@@ -125,7 +125,7 @@ class Etcd:
                 status, answer = self._post(host, method, body)
         if status != HTTPStatus.OK:
             raise OSError(answer.get("message", answer) if isinstance(answer, dict) else answer)
-        return dict(answer)
+        return dict(answer or {})
 
     def _post(self, host: str, method: str, body: t.Mapping[str, t.Any]) -> tuple[int, t.Any]:
         headers = {"Authorization": self._token} if self._token else {}

@@ -128,12 +128,12 @@ def _of(engine: Engine, primary: str | None, members: t.Collection[str]) -> t.It
 
 
 def ineligible(
-    engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str], *, elsewhere: bool = False
+    engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str], elsewhere: t.Collection[str] = ()
 ) -> dict[str, str]:
     """The members that Patroni does not accept as the target of a switchover, each with the reason.
 
     :param engine: as the module cluster_info returns it.
-    :param elsewhere: whether a person has named the target or its region. The switchover then admits a reserve.
+    :param elsewhere: members of another region that a person has chosen. These need not be synchronous standbys.
     """
     if engine is None:
         return {}
@@ -142,10 +142,10 @@ def ineligible(
         one = engine["members"].get(name)
         if one is None:
             found[name] = "Patroni does not know this member"
-        elif elsewhere and one["tags"].get(REMOTE) in ("excluded", "admitted"):
+        elif name in elsewhere and one["tags"].get(REMOTE) in ("excluded", "admitted"):
             continue
         elif one["tags"].get("nofailover"):
             found[name] = "Patroni's tag nofailover forbids its promotion"
-        elif engine["synchronous"] and one["role"] not in CONFIRMS and not elsewhere:
+        elif engine["synchronous"] and one["role"] not in CONFIRMS and name not in elsewhere:
             found[name] = f"Patroni lists it as {one['role']}, not as a synchronous standby"
     return found

@@ -118,8 +118,7 @@ def switchover(
     serving = serving or Serving()
     _demand_archive(old, serving)
     apart = {member["name"]: reason for member in others if (reason := _not_in_step(member, old))}
-    names, named = [member["name"] for member in others], wanted is not None or region is not None
-    rejected = patroni_rules.ineligible(cluster.get("patroni"), names, elsewhere=named) | apart
+    rejected = _ineligible(cluster, old, others, wanted, region) | apart
     if region is not None:
         elsewhere = [member for member in others if str(member["region"]) != region]
         rejected |= {member["name"]: f"it is in region {member['region']}" for member in elsewhere}
@@ -146,6 +145,18 @@ def switchover(
         notes=[*serving.notes(plan.candidate, old["name"]), *_foreign(old), *notes],
         absent=sorted(absent),
     )
+
+
+def _ineligible(
+    cluster: t.Mapping[str, t.Any], old: Seen, others: list[Seen], wanted: str | None, region: str | None
+) -> dict[str, str]:
+    """Patroni's choice of members counts, unless a person asks for another region in which it has none."""
+    engine, names = cluster.get("patroni"), [one["name"] for one in others]
+    asked = [one for one in others if one["name"] == wanted or (wanted is None and str(one["region"]) == region)]
+    usual = patroni_rules.ineligible(engine, names)
+    if any(one["name"] not in usual for one in asked):
+        return usual
+    return patroni_rules.ineligible(engine, names, [one["name"] for one in asked if one["region"] != old["region"]])
 
 
 def _demand_confirmed(cluster: t.Mapping[str, t.Any], new: Seen, absent: t.Collection[str]) -> None:

@@ -210,13 +210,12 @@ def test_a_run_ends_with_all_its_processes() -> None:
     assert process.communicate(timeout=60) == (b"", None), "the child still holds the pipe"
 
 
-@pytest.mark.parametrize(("engine", "count"), [("manual", 9), ("patroni", 4)])
-def test_disasters_are_drills_with_a_playbook(engine: str, count: int) -> None:
-    names = drill_series.named("disasters", engine)
+def test_disasters_are_drills_with_a_playbook() -> None:
+    names = drill_series.named("disasters")
     playbooks = Path(__file__).resolve().parents[3] / "playbooks" / "practice" / "drills"
-    assert len(names) == count
+    assert len(names) == 9
     assert [name for name in names if not (playbooks / f"{name}.yml").exists()] == []
-    assert drill_series.named("data_loss", engine) == ["data_loss"]
+    assert drill_series.named("data_loss") == ["data_loss"]
 
 
 @pytest.mark.parametrize(("seconds", "text"), [(599.7, "10 min 0 s"), (97.2, "1 min 37 s")])

@@ -56,7 +56,8 @@ def given(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, t.Any]:
     member |= {"unit": "patroni.service", "data_dir": str(tmp_path)}
     descriptor.write_text(json.dumps(member), encoding="utf-8")
     monkeypatch.setattr(server_log, "path_of", lambda _member: str(tmp_path / "server.log"))
-    return {"token": "T", "candidate": "pg-a2", "deadline": 60.0, "timeout": 60.0, "descriptor": str(descriptor)}
+    given = {"token": "T", "candidate": "pg-a2", "deadline": 60.0, "timeout": 60.0, "fenced": [], "keep": False}
+    return {**given, "descriptor": str(descriptor)}
 
 
 @pytest.fixture
@@ -165,7 +166,7 @@ def test_the_state_of_the_named_cluster_is_removed(
     forgotten: list[t.Any] = []
     monkeypatch.setattr(collect, "forget", lambda *words, run, config: forgotten.append(words))
     assert patroni.act({**given, "state": "forgotten"}, False) == {"changed": True}
-    assert forgotten == [("orders", given["timeout"])]
+    assert forgotten == [("orders", given["timeout"], [])]
 
 
 def test_the_named_cluster_is_paused(

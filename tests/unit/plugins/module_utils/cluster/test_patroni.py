@@ -130,8 +130,8 @@ class Patronictl:
 
 def test_patronictl_gets_the_answers_to_its_questions() -> None:
     ran = Patronictl()
-    patroni.forget("orders", 0.1, run=ran)
-    assert (ran.verb, ran.said) == ("remove", "orders\nYes I am aware\n")
+    patroni.forget("orders", 0.1, ["pg-a1"], run=ran)
+    assert (ran.verb, ran.said) == ("remove", "orders\nYes I am aware\npg-a1\n")
 
 
 @pytest.mark.parametrize("ran", [Patronictl(), Patronictl(1, "", "Error: Cluster is already paused")])

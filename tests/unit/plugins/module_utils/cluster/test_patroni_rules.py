@@ -78,3 +78,13 @@ def test_an_asynchronous_replica_is_eligible_only_without_synchronous_mode() -> 
     engine = replace(HEALTHY, members=members)
     assert "synchronous" in patroni_rules.ineligible(engine.as_dict(), ["pg-a2"])["pg-a2"]
     assert patroni_rules.ineligible(replace(engine, synchronous=False).as_dict(), ["pg-a2"]) == {}
+
+
+@pytest.mark.parametrize(("reason", "eligible"), [({"remote_region": "excluded"}, True), ({}, False)])
+def test_a_person_can_choose_a_reserve_but_no_member_that_the_site_forbids(
+    reason: dict[str, str], eligible: bool
+) -> None:
+    far = {"role": "replica", "tags": {"nofailover": True, **reason}}
+    engine = replace(HEALTHY, members={**HEALTHY.members, "pg-b1": far}).as_dict()
+    assert patroni_rules.ineligible(engine, ["pg-b1"])
+    assert (not patroni_rules.ineligible(engine, ["pg-b1"], ["pg-b1"])) is eligible

@@ -430,3 +430,16 @@ def test_the_newest_restore_test_of_any_member_counts(order: int) -> None:
     quick = {**RESTORED, "utc": "2026-11-23T05:00:00Z", "level": "quick"}
     hosts = [{**FORECAST, "verified": [RESTORED, quick]}, {**FORECAST, "verified": [failed], "checks": []}]
     assert readiness_rules.joined(hosts[::order]) == {**hosts[1], "verified": [quick, failed]}
+
+
+@pytest.mark.parametrize(
+    ("confirms", "heirs", "verdict"), [("b1", ["b1"], "passed"), ("b1", [], "failed"), ("a2", ["a2"], "failed")]
+)
+def test_across_regions_patroni_must_know_a_synchronous_standby_elsewhere(
+    confirms: str, heirs: list[str], verdict: str
+) -> None:
+    members: list[dict[str, t.Any]] = [{"name": name, "region": name[0]} for name in ("a1", "a2", "b1")]
+    members[0]["senders"] = [{"name": confirms, "sync_state": "sync", "confirm_seconds": 0.03}]
+    seen = {"across_regions": True, "primary": "a1", "members": members, "patroni": {"heirs": heirs}}
+    assert [one.verdict.value for one in readiness_rules.region_checks(seen)] == [verdict]
+    assert [one["seconds"] for one in readiness_rules.commit_waits(seen)] == [0.03] * (confirms == "b1")
