@@ -74,6 +74,7 @@ EXCEPTIONS = {
     "roles/lab/files/compile_once.py": "in the home directory of root",
     "roles/observer/files/api_probe.py": SERVICE,
     "roles/observer/files/probe.py": SERVICE,
+    "roles/patroni/files/switch_when_drained.py": SERVICE,
     "roles/postgresql/files/try_postgresql.py": "it runs as the user postgres, in its own folder",
     "roles/pgbackrest/files/receive_wal.py": SERVICE,
     "roles/pgbackrest/files/restore_wal.py": "PostgreSQL runs it",
@@ -154,6 +155,7 @@ VARIABLES = {
     "{{ directory }}/": "/etc/fraiseql-resilience/tls",
     "{{ tls_directory }}": "/etc/fraiseql-resilience/tls",
     "{{ __responder_key }}": "/etc/fraiseql-resilience/responder.key",
+    "{{ __fast_failover_key }}": "/etc/fraiseql-resilience/fast_failover.key",
 }
 
 

@@ -2,14 +2,15 @@
 # Included on the observer when the hosts are armed. This is the outage. Needs: plan, token, gateways, gateway (the first of them).
 # Registers: hold.
 - name: switchover | hold_clients | Let the other gateways wait for the first one
-  fraiseql.resilience.gateway_hold: &hold
+  fraiseql.resilience.gateway_hold:
+    <<: &hold
+      old_primary: "{{ plan.old_primary }}"
+      token: "{{ token }}"
+      gateways: "{{ gateways | length }}"
+      # PgBouncer refuses a client that waited gateway_query_wait_seconds, so the hold ends sooner.
+      deadline: "{{ [gateways | map('extract', resilience_layout.hosts, ['settings', 'gateway_query_wait_seconds']) | min - 5, 5] | max }}"
+      pause_timeout: "{{ resilience_switchover_pause_seconds | default(omit, true) }}"
     state: started
-    old_primary: "{{ plan.old_primary }}"
-    token: "{{ token }}"
-    gateways: "{{ gateways | length }}"
-    # PgBouncer refuses a client that waited gateway_query_wait_seconds, so the hold ends sooner.
-    deadline: "{{ [gateways | map('extract', resilience_layout.hosts, ['settings', 'gateway_query_wait_seconds']) | min - 5, 5] | max }}"
-    pause_timeout: "{{ resilience_switchover_pause_seconds | default(omit, true) }}"
   delegate_to: "{{ item }}"
   loop: "{{ gateways[1:] }}"
 

@@ -46,10 +46,10 @@
       when: not ansible_check_mode
 
     - name: configure | Let the node exporter read whether a member was fenced
-      ansible.builtin.file:
-        src: "{{ __fast_failover_directory }}/metrics.prom"
-        dest: "{{ resilience_host.settings.backup_metrics_directory }}/resilience_fast_failover.prom"
-        state: link
-        follow: false
-        force: true
+      fraiseql.resilience.owned_files:
+        files:
+          - {dest: "{{ resilience_host.settings.backup_metrics_directory }}", state: directory, mode: "0755"}
+          - dest: "{{ resilience_host.settings.backup_metrics_directory }}/resilience_fast_failover.prom"
+            src: "{{ __fast_failover_directory }}/metrics.prom"
+            state: link
       when: resilience_layout.monitoring and not ansible_check_mode

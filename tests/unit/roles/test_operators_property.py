@@ -61,6 +61,16 @@ NAMED = {
     "{{ __backup_state }}/backups": "in the collection's directory",
     "{{ __backup_state }}/backups/{{ resilience_stanza }}": "in the collection's directory",
     "{{ __backup_library }}/backup": "in the collection's directory",
+    **dict.fromkeys(
+        [f"{{{{ __fast_failover_{name} }}}}" for name in ("program", "key", "copies")]
+        + [
+            "{{ __fast_failover_copies }}/{{ item.0 }}",
+            "{{ __fast_failover_copies }}/{{ item.0 }}/{{ item.1 | basename }}",
+        ],
+        "in the collection's directory",
+    ),
+    "{{ resilience_host.settings.backup_metrics_directory }}": "created if it is missing",
+    "{{ resilience_host.settings.backup_metrics_directory }}/resilience_fast_failover.prom": "the collection's name",
     "{{ __health_program }}": "in the collection's directory",
     "{{ __responder_key }}": "in the collection's directory",
     "{{ __responder_program }}": "in the collection's directory",

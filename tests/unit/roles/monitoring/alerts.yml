@@ -409,10 +409,12 @@ alerts:
     says: The last standard verification of orders, repository 1, failed
     missing: backups
   FastFailoverActed:
-    bad: {'resilience_fast_failover_acted{cluster="orders",member="pg-a1",observer="obs"}': 1}
-    good: {'resilience_fast_failover_acted{cluster="orders",member="pg-a1",observer="obs"}': 0}
+    bad: {'resilience_fast_failover_acted{O,member="pg-a1",observer="obs"}': 1}
+    good: {'resilience_fast_failover_acted{O,member="pg-a1",observer="obs"}': 0}
+    at: 1m
     labels: {cluster: orders, member: pg-a1, observer: obs}
     says: obs has run the fence agent of pg-a1, the silent primary of orders
+    missing: node
   VerificationUnknown:
     bad: {'resilience_verification_last_verdict{level="standard",verdict="unknown",R}': 1}
     good: {'resilience_verification_last_verdict{level="standard",verdict="unknown",R}': 0}

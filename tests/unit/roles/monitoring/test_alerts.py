@@ -41,7 +41,7 @@ AT_STAKE = {"service", "data", "member", "host", "monitoring"}
 NOT_SAMPLED = dict.fromkeys(
     ("node_systemd_unit_state", "node_systemd_service_restart_total"),
     "the node exporter's collector systemd, where systemd runs",
-)
+) | {"resilience_fast_failover_acted": "only after a fence"}
 #: Metrics that Prometheus itself creates for each scrape.
 OF_SCRAPES = {"up", "scrape_duration_seconds", "ALERTS"}
 
