@@ -169,7 +169,9 @@ def create(client: pgbackrest.Client, deadline: Deadline) -> command.Completed:
         try:
             return client.call(*hanging_members.left_out(client), "stanza-create")
         except CommandFailed as error:
-            if error.rc != pgbackrest.LOCKED or deadline.expired():
+            # For a lock on the primary's host, pgBackRest only warns, and then finds no primary.
+            is_locked = error.rc == pgbackrest.LOCKED or "unable to acquire lock" in error.stderr_tail
+            if not is_locked or deadline.expired():
                 raise
             time.sleep(0.2)
 

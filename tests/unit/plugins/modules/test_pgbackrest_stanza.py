@@ -34,7 +34,8 @@ class Host:
         self.ran.append(verb)
         if verb == "stanza-create" and self.locked:
             self.locked -= 1
-            raise CommandFailed("ended", argv=argv, rc=50, stderr="ERROR: [050]: unable to acquire lock on file")
+            # The exit code is 56 if the lock is on another host.
+            raise CommandFailed("ended", argv=argv, rc=self.locked % 2 * 6 + 50, stderr="unable to acquire lock on file")
         if verb == "check" and self.check_fails:
             raise CommandFailed("ended", argv=argv, rc=82, stderr="ERROR: [082]: WAL segment X was not archived before")
         told = [{
