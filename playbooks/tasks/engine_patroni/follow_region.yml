@@ -4,7 +4,7 @@
   fraiseql.resilience.patroni:
     state: "{{ 'admitted' if item.region | string == resilience_layout.hosts[cluster.primary].region else 'excluded' }}"
   delegate_to: "{{ item.name }}"
-  loop: "{{ cluster.members | selectattr('ssh_answers') | selectattr('name', 'in', resilience_layout.patroni_reserves) }}"
+  loop: "{{ cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('name', 'in', resilience_layout.patroni_reserves) }}"
   loop_control:
     label: "{{ item.name }}"
   ignore_unreachable: true

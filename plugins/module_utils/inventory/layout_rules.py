@@ -408,7 +408,9 @@ def _secrets(functions: Collection[str], layout: Layout, settings: Mapping[str, 
         "monitoring_receivers": layout["monitoring"],
         "monitoring_watchdog_url": layout["monitoring"] and layout["watchdog"],
     }
-    return _for_functions(SECRETS, functions, used)
+    # The fast failover's login to etcd is made from its password.
+    fences = layout["fast_failover"] and "observers" in functions
+    return _for_functions(SECRETS, [*functions, *["etcd"] * fences], used)
 
 
 def _for_functions(

@@ -30,7 +30,7 @@ READ_SECONDS, LOOK_SECONDS = 2.0, 0.05
 ETCD_SECONDS = 1.0
 #: Seconds between two trials of the fence agents: if all work, and otherwise.
 TRIAL_SECONDS, RETRIAL_SECONDS = 300, 5
-UNTRIED = "its fence agent is not tried yet"
+UNTRIED, UNSEEN = "its fence agent is not tried yet", "its host has not answered since this service started"
 
 
 class Service:
@@ -88,7 +88,7 @@ class Service:
             for name in self._agents:
                 place = fast_failover.place_of(self._settings, name)
                 if witness.is_silent(*place, READ_SECONDS):
-                    problem = self._agents[name].replace(UNTRIED, f"{name} has never answered")
+                    problem = self._agents[name].replace(UNTRIED, UNSEEN)
                 else:
                     problem = fast_failover.agent_problem(self._settings, name, run)
                     problem = self._agents[name] if problem and witness.is_silent(*place, READ_SECONDS) else problem
@@ -121,9 +121,10 @@ def check(settings: t.Mapping[str, t.Any]) -> list[str]:
 
     def tried() -> list[str] | None:
         told = witness.ask(address, ports[0], READ_SECONDS)
-        return (
-            None if told is None or UNTRIED in told["agents"].values() else list(filter(None, told["agents"].values()))
-        )
+        if told is None or UNTRIED in told["agents"].values():
+            return None
+        # A member that is down must not stop the repair of another host.
+        return [problem for problem in told["agents"].values() if problem not in ("", UNSEEN)]
 
     try:
         Etcd(settings["cluster"], settings["fencing"]["etcd"]).read()

@@ -35,7 +35,9 @@ class Host:
         if verb == "stanza-create" and self.locked:
             self.locked -= 1
             # The exit code is 56 if the lock is on another host.
-            raise CommandFailed("ended", argv=argv, rc=self.locked % 2 * 6 + 50, stderr="unable to acquire lock on file")
+            raise CommandFailed(
+                "ended", argv=argv, rc=self.locked % 2 * 6 + 50, stderr="unable to acquire lock on file"
+            )
         if verb == "check" and self.check_fails:
             raise CommandFailed("ended", argv=argv, rc=82, stderr="ERROR: [082]: WAL segment X was not archived before")
         told = [{
