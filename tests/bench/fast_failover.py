@@ -30,12 +30,12 @@ print(time.monotonic() - begin)"""
 DISTURBED_SECONDS = 4
 DROP = "nft 'add table inet bench; add chain inet bench in {{{{ type filter hook input priority 0; }}}};"
 DROP += " add rule inet bench in {} drop'"
-HOG = "systemd-run -u hog --collect sh -c 'for i in $$(seq 16); do yes >/dev/null & done; wait'"
+HOG = f"for hog in $(seq 16); do timeout {DISTURBED_SECONDS} yes >/dev/null 2>&1 & done"
 UNDROP = "nft delete table inet bench"
 #: Each is a list of a host, a command, and the command that ends it. None of them takes the primary's host away.
 DISTURBANCES: t.Final[dict[str, list[tuple[str, str, str]]]] = {
     "slow primary": [("primary", "systemctl kill -s STOP patroni", "systemctl kill -s CONT patroni")],
-    "busy primary": [("primary", HOG, "systemctl stop hog")],
+    "busy primary": [("primary", HOG, "true")],
     "observer cut off": [("primary", DROP.format("ip saddr {observer}"), UNDROP)],
     "synchronous standby cut off": [("primary", DROP.format("ip saddr {near}"), UNDROP)],
     "all standbys cut off": [("primary", DROP.format("ip saddr {{ {near}, {far} }}"), UNDROP)],
