@@ -129,6 +129,9 @@ def region_lost(bench: Bench) -> Samples:
         _ready(bench, confirmers=2)
     with _far_away(bench, ["pg-b1", "store-b"]):
         outage, rows = _lose(bench, home)
+    # A standby of the lost region may have more WAL than the new primary, which Patroni does not always notice.
+    assert eventually(lambda: all(map(bench.lab.answers, home)), seconds=300)
+    bench.play("rejoin", *ACROSS)
     return {"region_lost_sync_rows": rows, "region_lost_sync_outage_seconds": outage}
 
 
