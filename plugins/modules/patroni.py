@@ -174,13 +174,22 @@ def change(member: dict[str, t.Any], api: patroni.Api, given: dict[str, t.Any]) 
         patroni.pause(scope, given["timeout"], run=run, config=config)
     elif state == "reinitialized":
         demand_curable(member, api.get("cluster")["members"])
-        if given["keep"]:
-            rejoin.keep_before_rebuild(member, run=run)
-            clock.poll(lambda: shared(api), timeout=given["timeout"], interval=INTERVAL, what=LED)
-        api.change("reinitialize", "POST", {"force": True}, given["timeout"])
+        if given["keep"] and "config" not in member["patroni"] and rejoin.keep_before_rebuild(member, run=run):
+            what = f"Patroni accepts to rebuild {member['name']}"
+            clock.poll(lambda: rebuilds(api, given["timeout"]), timeout=given["timeout"], interval=INTERVAL, what=what)
+        else:
+            api.change("reinitialize", "POST", {"force": True}, given["timeout"])
     else:
         api.change("restart", "POST", {}, given["timeout"])
     return True
+
+
+def rebuilds(api: patroni.Api, timeout: float) -> str | None:
+    """None while a Patroni that has just started does not answer, or tries to rewind the member."""
+    try:
+        return api.change("reinitialize", "POST", {"force": True}, timeout)
+    except (RefusedError, UnknownError):
+        return None
 
 
 def in_etcd(member: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool) -> bool:

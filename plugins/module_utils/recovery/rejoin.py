@@ -207,14 +207,15 @@ def keep_before_patroni(member: t.Mapping[str, t.Any], *, run: Runner) -> None:
     _remembered(_set_aside(member, decision.fork_lsn, decision.timelines, True, run))
 
 
-def keep_before_rebuild(member: t.Mapping[str, t.Any], *, run: Runner) -> None:
-    """The same for a member whose Patroni runs, and has not rewound it. Patroni runs again afterwards."""
+def keep_before_rebuild(member: t.Mapping[str, t.Any], *, run: Runner) -> bool:
+    """The same for a member whose Patroni runs, and has not rewound it. Returns whether Patroni was restarted."""
     if plan(member, _primary(member, run), accept_loss=True).fork_lsn is None:
-        return
+        return False
     _stop(member, BUSY_SECONDS, run)
     keep_before_patroni(member, run=run)
     fencing.undo_host(member, check_mode=False, run=run)
     run(["systemctl", "start", member["unit"]], timeout=BUSY_SECONDS)
+    return True
 
 
 def _primary(member: t.Mapping[str, t.Any], run: Runner) -> Primary:

@@ -122,6 +122,24 @@ def test_a_member_whose_host_is_the_cause_is_not_rebuilt(
     assert api.changes == []
 
 
+def test_a_rebuild_waits_for_a_patroni_that_was_restarted_to_keep_rows(
+    given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    api, refusals = rest({}), [RefusedError("running pg_rewind already in progress")]
+    accept = api.change
+
+    def change(*words: t.Any) -> t.Any:
+        if refusals:
+            raise refusals.pop()
+        return accept(*words) or "reinitialize started"
+
+    monkeypatch.setattr(api, "change", change)
+    monkeypatch.setattr(patroni, "demand_curable", lambda *_given: None)
+    monkeypatch.setattr(patroni.rejoin, "keep_before_rebuild", lambda _member, run: True)
+    patroni.act({**given, "state": "reinitialized", "keep": True}, False)
+    assert len(api.changes) == 1
+
+
 @pytest.mark.parametrize(("timeline", "kept"), [(3, True), (None, True), (2, False)])
 def test_a_standby_with_other_wal_of_the_leaders_timeline_is_not_rebuilt(
     given: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch, timeline: int | None, kept: bool
