@@ -126,14 +126,14 @@ def test_a_rebuild_waits_for_a_patroni_that_was_restarted_to_keep_rows(
     given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     api, refusals = rest({}), [RefusedError("running pg_rewind already in progress")]
-    accept = api.change
+    accept = collect.Api.change
 
     def change(*words: t.Any) -> t.Any:
         if refusals:
             raise refusals.pop()
         return accept(*words) or "reinitialize started"
 
-    monkeypatch.setattr(api, "change", change)
+    monkeypatch.setattr(collect.Api, "change", change)
     monkeypatch.setattr(patroni, "demand_curable", lambda *_given: None)
     monkeypatch.setattr(patroni.rejoin, "keep_before_rebuild", lambda _member, run: True)
     patroni.act({**given, "state": "reinitialized", "keep": True}, False)
