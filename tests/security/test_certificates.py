@@ -160,7 +160,7 @@ def test_only_patronis_login_can_change_its_keys_in_etcd(tmp_path: Path, certifi
 
         def require_login(root: str, patroni: str, host: str = "one") -> str:
             argv = [REQUIRE_LOGIN, "9orders-EU.prod", tmp_path / host]
-            ended = run("member", *argv, ROOT_PASSWORD=root, PATRONI_PASSWORD=patroni)
+            ended = run("member", *argv, ROOT_PASSWORD=root, PATRONI_PASSWORD=patroni, FENCER_PASSWORD="fence")
             assert ended.returncode == 0, ended.stderr
             return ended.stdout.strip()
 

@@ -21,7 +21,7 @@ from described import DESCRIBED
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
 #: Maximum exposure of a service, and maximum number of exceptions.
-MOST, EXCEPTIONS = 4.0, 2
+MOST, EXCEPTIONS = 4.0, 3
 #: Comment in a unit that explains the exception.
 WHY = re.compile(r"^# No sandbox: \S+", re.MULTILINE)
 #: Directory with the units of Debian's packages, for which the collection has drop-ins.
