@@ -82,9 +82,9 @@ def host_lost_alone(bench: Bench) -> Samples:
         return {}
     switch = f"{CTL} edit-config --force --quiet --set fraiseql_resilience_fast_failover=%s"
     primary = _ready(bench)["primary"]
-    bench.lab.said(primary, switch, "false")
+    _on(bench, "pg-b1", switch % "false")
     outage, rows = _lose(bench, [primary])
-    bench.lab.said(primary, switch, "true")
+    _on(bench, "pg-b1", switch % "true")
     return {"fast_failover_outage_seconds": outage, "fast_failover_rows": rows}
 
 
