@@ -20,7 +20,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait, poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandError, UnknownError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
+    CommandError,
+    ResilienceError,
+    UnknownError,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import lsn_number, lsn_text
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     controldata_facts,
@@ -212,7 +216,12 @@ def keep_before_rebuild(member: t.Mapping[str, t.Any], *, run: Runner) -> bool:
     if plan(member, _primary(member, run), accept_loss=True).fork_lsn is None:
         return False
     _stop(member, BUSY_SECONDS, run)
-    keep_before_patroni(member, run=run)
+    try:
+        keep_before_patroni(member, run=run)
+    except ResilienceError as error:
+        # Also a refusal now leaves Patroni stopped.
+        error.changed = True
+        raise
     fencing.undo_host(member, check_mode=False, run=run)
     run(["systemctl", "start", member["unit"]], timeout=BUSY_SECONDS)
     return True

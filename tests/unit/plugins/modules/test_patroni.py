@@ -140,6 +140,18 @@ def test_a_rebuild_waits_for_a_patroni_that_was_restarted_to_keep_rows(
     assert len(api.changes) == 1
 
 
+def test_a_refusal_after_patronis_stop_reports_a_change(monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_given: t.Any, **_named: t.Any) -> None:
+        raise RefusedError("the disk has no room")
+
+    for name in ("_primary", "plan", "_stop"):
+        monkeypatch.setattr(patroni.rejoin, name, lambda *_given, **_named: types.SimpleNamespace(fork_lsn="0/1"))
+    monkeypatch.setattr(patroni.rejoin, "keep_before_patroni", refuse)
+    with pytest.raises(RefusedError) as caught:
+        patroni.rejoin.keep_before_rebuild({}, run=pytest.fail)
+    assert caught.value.as_result()["changed"]
+
+
 @pytest.mark.parametrize(("timeline", "kept"), [(3, True), (None, True), (2, False)])
 def test_a_standby_with_other_wal_of_the_leaders_timeline_is_not_rebuilt(
     given: dict[str, t.Any], monkeypatch: pytest.MonkeyPatch, timeline: int | None, kept: bool
