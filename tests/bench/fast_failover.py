@@ -221,7 +221,7 @@ def _ready(bench: Bench, confirmers: int = 1) -> dict[str, str]:
 
 
 def _actions(bench: Bench) -> set[str]:
-    return set(bench.lab.said("observer", f"ls {EVIDENCE} || true").split())
+    return set(bench.lab.said("observer", f"test ! -e {EVIDENCE} || ls {EVIDENCE}").split())
 
 
 def _on(bench: Bench, host: str, command: str) -> str:

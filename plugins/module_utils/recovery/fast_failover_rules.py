@@ -19,7 +19,7 @@ FENCED: t.Final = "resilience-fenced"
 #: A primary is gone if no host has heard its kernel for this many seconds.
 SILENT_SECONDS: t.Final = 2.0
 
-#: By host, the seconds for which it has tried in vain to reach each member. None: it has never reached that member.
+#: By host, the seconds for which each member has not answered that host. None: the member has never answered.
 Views = t.Mapping[str, t.Mapping[str, "float | None"]]
 
 
