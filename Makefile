@@ -9,13 +9,16 @@ VENV := .venv
 PLAYBOOK := $(VENV)/bin/ansible-playbook
 # Options for the lab's playbooks, for example: make lab-up LAB="-e lab_debian_release=bookworm"
 LAB ?=
-# How the lab fails over when its primary is lost: manual (the playbook failover promotes) or patroni (Patroni promotes).
-# A lab can change from manual to patroni, but not back.
-ENGINE ?= manual
 # The folders of the lab, and of the evidence of its drills. A second lab also needs its own lab_name and lab_subnet in LAB.
 RESILIENCE_LAB ?= .lab
 RESILIENCE_EVIDENCE ?= evidence
-OF_LAB = -e lab_directory=$(RESILIENCE_LAB) $(LAB)
+# Who replaces a lost primary: manual (a person, with the playbook failover) or patroni (Patroni, with the fast failover).
+# A lab keeps its engine; it can change from manual to patroni, but not back. A new lab gets patroni from a plain `make drill`.
+IS_PLAIN_DRILL := $(filter drill,$(MAKECMDGOALS)$(SCENARIO)$(MODE)$(CONTROLS))
+LAB_ENGINE := $(lastword $(patsubst serves-%,%,$(notdir $(wildcard $(RESILIENCE_LAB)/serves-*))))
+ENGINE ?= $(or $(LAB_ENGINE),$(if $(IS_PLAIN_DRILL),patroni,manual))
+OF_LAB = -e lab_directory=$(RESILIENCE_LAB) $(if $(filter patroni,$(ENGINE)),-e resilience_fast_failover=true) \
+  -e resilience_ha_engine=$(ENGINE) $(LAB)
 # This file exists while the lab's cluster is healthy. A drill removes it, and creates it again when the drill has passed.
 PROTECTED = $(RESILIENCE_LAB)/protected-$(ENGINE)
 

@@ -6,7 +6,8 @@ SCENARIO ?= planned_switchover primary_host_lost data_loss
 LONG := region_lost repository_lost cross_region_restore ransomware
 # These need LAB="-e lab_application=true", so they run only by name.
 OPTIONAL := application_crashed dependency_lost
-FAULTS := $(filter-out $(OPTIONAL),$(patsubst playbooks/runbooks/%/inject.yml,%,$(sort $(wildcard playbooks/runbooks/*/inject.yml))))
+OF_ENGINE := $(shell grep --files-with-matches '^  engines: .*$(ENGINE)' playbooks/runbooks/*/runbook.yml)
+FAULTS := $(filter-out $(OPTIONAL),$(patsubst playbooks/runbooks/%/inject.yml,%,$(sort $(wildcard $(OF_ENGINE:runbook.yml=inject.yml)))))
 ifeq ($(SCENARIO),all)
 override SCENARIO := $(filter-out $(LONG),$(FAULTS)) $(LONG)
 override OPTIONS += -e resilience_drill_recognise=true
@@ -21,8 +22,7 @@ OPTIONS ?=
 MODE ?=
 TRAINEE ?= $(USER)
 INVENTORY = $(RESILIENCE_LAB)/inventory.yml
-ON_CLUSTER = -e resilience_cluster=lab -e resilience_confirm=lab -e resilience_ha_engine=$(ENGINE) $(OF_LAB) \
-  -e resilience_evidence_directory=$(RESILIENCE_EVIDENCE)
+ON_CLUSTER = -e resilience_cluster=lab -e resilience_confirm=lab $(OF_LAB) -e resilience_evidence_directory=$(RESILIENCE_EVIDENCE)
 ON_LAB = $(PLAYBOOK) -i $(INVENTORY) $(ON_CLUSTER)
 # Usage: $(SERIES) SCENARIO... -- $(PLAYBOOK) $(ON_CLUSTER). Without a scenario, it only prepares the lab.
 SERIES = $(VENV)/bin/python scripts/drill_series.py --engine $(ENGINE) --lab $(RESILIENCE_LAB) --evidence $(RESILIENCE_EVIDENCE)

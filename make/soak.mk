@@ -2,6 +2,8 @@
 
 # No round begins after this time. The start of the lab does not count.
 HOURS ?= 1
+# The soak has labs of its own, so it does not take the engine of `make drill`.
+SOAK_ENGINE = $(if $(filter file,$(origin ENGINE)),manual,$(ENGINE))
 # The hosts of the cluster: six, or one, two or three as in docs/quick-start.md. A small layout has its own engine.
 LAYOUT ?= six
 # The same seed gives the same rounds. A later run continues after the last recorded one.
@@ -17,7 +19,7 @@ SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(C
 
 soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
 	scripts/debian_packages.sh vde-switch vde-wirefilter
-	$(SOAK)/soak.py --engine $(ENGINE) --layout $(LAYOUT) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
+	$(SOAK)/soak.py --engine $(SOAK_ENGINE) --layout $(LAYOUT) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
 	  $(if $(WITHOUT_REPAIR),--without-repair)
 
 soak-old-faults: setup ## Take repairs out, one at a time, and record whether the soak finds each fault in 30 minutes. SEED=900

@@ -70,17 +70,19 @@ docs: setup ## Write docs/reference, docs/benchmarks.md and the READMEs' tables 
 
 lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates a lab, runs the playbook site and drills, and tests the cluster
 
-# README.md's command creates the Debian 13 lab. The environment keeps it apart from your own lab, and from the time of day.
-README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/default RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/default \
-  LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e lab_compile_once=true \
+# README.md's command creates these labs. The environment keeps them apart from your own lab, and from the time of day.
+DRILLED := lab-test-default lab-test-patroni
+README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/$* RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/$* $(LAB_OF_$*)
+LAB_OF_default := ENGINE=manual LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e lab_compile_once=true \
   -e @extensions/molecule/vars/timers.yml -e @extensions/molecule/vars/in_use.yml"
+LAB_OF_patroni := LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true"
 
-lab-test-default: setup
+$(DRILLED): lab-test-%: setup
 	$(README_LAB) $(MAKE) lab-down
 	$(README_LAB) $(MAKE) drill
-	$(IN_VENV) RESILIENCE_DRILLED="planned_switchover primary_host_lost data_loss" molecule test --no-command-borders
+	$(IN_VENV) RESILIENCE_DRILLED="planned_switchover primary_host_lost data_loss" molecule test --no-command-borders --scenario-name $*
 
-$(filter-out lab-test-default,$(LAB_TESTS)): lab-test-%: setup
+$(filter-out $(DRILLED),$(LAB_TESTS)): lab-test-%: setup
 	$(IN_VENV) molecule test --no-command-borders --scenario-name $*
 
 # Run only some of the tests. ONLY is an expression for pytest -k: make acceptance ONLY="drills or plans"

@@ -12,5 +12,9 @@ minor_changes:
   - patroni - with ``patroni_across_regions``, each commit waits for another region, and ``status`` shows for how long.
   - patroni - rows that only one member has are saved before Patroni rewinds or rebuilds it.
   - restore, switchover - do not wait for the leader lock of a primary that they have stopped.
+  - etcd_lost - new runbook and drill for an etcd without a majority.
+  - make drill - a new lab has Patroni and the fast failover, unless the command names a scenario or an engine.
+  - drill - the report and the table say beside the RTO if it assumes that a person acts at once.
 bugfixes:
   - patroni - the start guard can log in to other members. It lacked the password file.
+  - etcd - ``site`` refuses to begin an empty etcd beside a Patroni that runs, which then could not log in again.

@@ -109,6 +109,11 @@ lines:
   type: list
   elements: str
   returned: success
+assumed:
+  description: What the RTO of this drill does not include.
+  type: list
+  elements: str
+  returned: success
 not_tested:
   description: What this kind of the fault does not prove.
   type: list

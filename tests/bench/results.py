@@ -93,7 +93,7 @@ FIGURES = (
     Figure("partition_async_unlisted_rows", "rows", "lost rows of that case that the evidence does not list", limit(0)),
     Figure("backups_alone_rows", "rows", "hosts and disks of all members lost: lost acknowledged rows", limit(0)),
     Figure("backups_alone_outage_seconds", "seconds",
-           "hosts and disks of all members lost: outage of clients, with new hosts", limit(3600)),
+           "all members lost, a person acts at once: outage of clients, with new hosts", limit(3600)),
     Figure("pitr_1gb_seconds", "seconds",
            "point-in-time restore of 1 GB: playbook start to first commit",
            times(1.5, 10), "pgBackRest and pg_ctl by hand"),

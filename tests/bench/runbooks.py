@@ -35,8 +35,8 @@ LAST = ("region_lost", "repository_lost", "cross_region_restore", "ransomware")
 
 
 def scenarios(top: Path = TOP) -> list[str]:
-    """Return the runbooks whose fault can be injected in every lab."""
-    found = sorted(path.parent.name for path in (top / "playbooks" / "runbooks").glob("*/inject.yml"))
+    """Return the runbooks whose fault can be injected in every lab with the engine manual."""
+    found = sorted({path.parent.name for path in (top / "playbooks" / "runbooks").glob("*/inject.yml")} - {"etcd_lost"})
     return [*(name for name in found if name not in (*LAST, *OPTIONAL)), *(name for name in LAST if name in found)]
 
 

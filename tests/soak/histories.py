@@ -36,11 +36,16 @@ ROUNDS = 3
 #: How a fault ends.
 ENDS = {"off": "on", "freeze": "thaw", "cut": "heal", "part": "heal", "fill": "free"}
 ROLES = (*HOSTS, "region")
+#: The steps that only a cluster with the fast failover has, and the choices for their targets.
+OF_FAST_FAILOVER: dict[str, list[t.Collection[str]]] = {
+    "hang_agent": [], "free_agent": [], "kill_at": [("claimed", "fenced", "released")],
+}  # fmt: skip
 #: For each verb, the choices for each of its targets.
 TARGETS: dict[str, list[t.Collection[str]]] = {
     **{verb: [ARGUMENTS[verb]] if verb in ARGUMENTS else [] for verb in OPERATIONS},
     **{verb: [] for verb in ("advice", "cancel", "delay", "wait")},
     **{verb: [MEMBERS] for verb in ("crash", "old_disk", "wipe")},
+    **OF_FAST_FAILOVER,
     "part": [HOSTS, HOSTS],
     "client": [[*CLIENTS, *BLOCKERS]],
     "mistake": [TABLES],
@@ -89,7 +94,7 @@ def checked(step: Step) -> Step:
     return step
 
 
-def drawn(seed: int, number: int) -> list[Step]:
+def drawn(seed: int, number: int, *, fast_failover: bool = False) -> list[Step]:
     """Round ``number``, from 1: clients, planned work, then trouble. Nobody repairs the cluster between episodes."""
     deck, place = divmod(number - 1, ROUNDS)
     dice = random.Random(f"{seed}/{deck}")
@@ -103,6 +108,9 @@ def drawn(seed: int, number: int) -> list[Step]:
         shuffled(trouble(dice)),
         shuffled(more_trouble(dice)),
     ]
+    if fast_failover:
+        # Before other faults, after which the service may not act. It is drawn last, so other piles stay the same.
+        piles.insert(3, shuffled(temptations(dice)))
     own = random.Random(f"{seed}/{deck}/{place}")
     steps = [Step(0, "delay")] if own.random() < 0.25 else []
     steps += clients(own, CLIENTS) + [step for pile in piles for step in pile[place]]
@@ -148,6 +156,17 @@ def trouble(dice: random.Random) -> list[list[Step]]:
 
 def more_trouble(dice: random.Random) -> list[list[Step]]:
     return [[*fault(dice), *operation(dice)], [*operation(dice), *fault(dice)], [*lost_primary(dice), *fault(dice)]]
+
+
+def temptations(dice: random.Random) -> list[list[Step]]:
+    """Try to make the fast failover fence a primary that serves, or promote a member beside it."""
+    harmless = (
+        "+10 freeze primary; +5 thaw primary; +5 part observer primary; +1 part store primary;"
+        " +6 heal primary observer store"
+    )
+    late = f"+10 hang_agent; cut primary; +{dice.randint(4, 8)} heal primary; +{dice.choice([0, 3, 35])} free_agent"
+    killed = f"+10 kill_at {dice.choice([*OF_FAST_FAILOVER['kill_at'][0]])}; +2 cut primary; +35 on primary"
+    return [parsed(text) for text in (harmless, late, f"{killed}; heal primary")]
 
 
 def fault(dice: random.Random) -> list[Step]:

@@ -36,7 +36,7 @@ class LabInUse(SavedLab):
             **FRESH, **yaml.safe_load(VARIABLES.read_text(encoding="utf-8")), "lab_name": name,
             "lab_subnet": SUBNETS[own], "lab_directory": str(folder / name), "resilience_ha_engine": engine,
             "resilience_evidence_directory": str(folder / f"evidence-{own}"),
-            "schema": hashlib.sha256(SCHEMA.read_bytes()).hexdigest(), **LAYOUTS[layout].lab_variables(),
+            "schema": hashlib.sha256(SCHEMA.read_bytes()).hexdigest(), **LAYOUTS[layout].lab_variables(engine),
         })  # fmt: skip
 
     def build(self) -> None:

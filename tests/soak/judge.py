@@ -41,6 +41,13 @@ class Transfer(t.NamedTuple):
     server: str = ""
 
 
+class Fence(t.NamedTuple):
+    """The fast failover has switched ``member`` off."""
+
+    member: str
+    decided: float
+
+
 class Finding(t.NamedTuple):
     kind: str
     text: str
@@ -195,6 +202,17 @@ def of_switchovers(transfers: t.Sequence[Transfer], runs: t.Sequence[Run]) -> t.
     for run in (one for one in runs if one.playbook == "switchover" and one.calm and one.passed):
         if timeline_at(run.ended + LAST_SECONDS) == timeline_at(run.begun):
             yield Finding("wrong verdict", "switchover passed, but no client committed on a new primary")
+
+
+def of_fences(
+    transfers: t.Sequence[Transfer], fences: t.Sequence[Fence], hidden: t.Collection[str]
+) -> t.Iterator[Finding]:
+    """:param hidden: the hosts that the round has switched off, or cut off from a host."""
+    served = [(one.begun, one.acked) for one in transfers if one.acked and one.id.startswith(GATEWAY)]
+    for fence in fences:
+        has_just_served = any(begun > fence.decided - 1 and acked < fence.decided for begun, acked in served)
+        if has_just_served or fence.member not in hidden:
+            yield Finding("needless fence", f"{fence.member} was switched off, although clients could reach it")
 
 
 def of_refusals(runs: t.Sequence[Run]) -> t.Iterator[Finding]:

@@ -1,15 +1,18 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The layouts on which the soak runs: the lab's six hosts, and those of docs/quick-start.md. Pure."""
+"""The layouts on which the soak runs: the lab's six hosts, and those of docs/quick-start.md."""
 
 from __future__ import annotations
 
 import typing as t
+from pathlib import Path
 
 import histories
+import yaml
 from histories import Step
 
+LAB_DEFAULTS = Path(__file__).parents[2] / "roles/lab/defaults/main.yml"
 #: Clients run on this host. In a small layout, it has no function.
 CLIENT = "observer"
 MEMBERS = ("pg-a1", "pg-a2", "pg-b1")
@@ -24,7 +27,16 @@ class Layout(t.NamedTuple):
     #: The roles that no host has, and the verbs that the layout does not promise to survive or to offer.
     lacks: frozenset[str] = frozenset()
 
-    def lab_variables(self) -> dict[str, t.Any]:
+    def has_fast_failover(self, engine: str) -> bool:
+        """It needs an observer."""
+        return engine == "patroni" and not self.groups
+
+    def lab_variables(self, engine: str) -> dict[str, t.Any]:
+        if self.has_fast_failover(engine):
+            usual = yaml.safe_load(LAB_DEFAULTS.read_text(encoding="utf-8"))["lab_hosts"]
+            # A second service, which must not fence the same primary, or its successor.
+            usual["store-b"]["groups"].append("observers")
+            return {"lab_hosts": usual, "resilience_fast_failover": True}
         hosts = {
             name: {"region": "a", "block": 1, "number": number, "groups": list(self.groups)}
             for number, name in enumerate(MEMBERS[: self.members], 11)

@@ -23,7 +23,7 @@ ENGINES = ("manual", "patroni")
 OLD_FAULT_MINUTES = 30
 BROKEN_LAB = "broken lab"
 #: What plays and judges a round.
-SOAK = ("changes", "clients", "histories", "judge", "layouts", "machines", "on_call", "soaking", "teller")
+SOAK = ("changes", "clients", "fencers", "histories", "judge", "layouts", "machines", "on_call", "soaking", "teller")
 Row = dict[str, t.Any]
 
 

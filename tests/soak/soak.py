@@ -50,6 +50,8 @@ def main() -> int:
     if layout.possible(steps) != steps:
         parser.error(f"the layout {given.layout} has none of: {', '.join(sorted(layout.lacks))}")
     site = {"engine": layout.engine or given.engine, "layout": given.layout}
+    if not layout.has_fast_failover(site["engine"]) and any(one.verb in histories.OF_FAST_FAILOVER for one in steps):
+        parser.error("these steps need the fast failover: the engine patroni, and the layout six")
     own = "unrepaired" if given.without_repair else given.layout if layout.engine else given.engine
     saved = (UnrepairedLab if given.without_repair else LabInUse).named(own, **site)
     with only_soak_of(own):
@@ -90,7 +92,7 @@ def soak_for(hours: float, saved: SavedLab, site: record.Row, seed: int, *, most
 
     :param site: ``engine`` and ``layout``.
     """
-    product = record.product()
+    product, layout = record.product(), LAYOUTS[site["layout"]]
     minutes, failed = 0.0, 0
     number = sum((site | {"seed": seed}).items() <= row.items() for row in record.rows() if "old_fault" not in row)
     while minutes < hours * 60 and failed < most_findings:
@@ -98,7 +100,8 @@ def soak_for(hours: float, saved: SavedLab, site: record.Row, seed: int, *, most
             found: list[Finding] = []
             while not found and minutes < hours * 60:
                 number += 1
-                steps, begin = LAYOUTS[site["layout"]].possible(histories.drawn(seed, number)), time.monotonic()
+                drawn = histories.drawn(seed, number, fast_failover=layout.has_fast_failover(site["engine"]))
+                steps, begin = layout.possible(drawn), time.monotonic()
                 found, done = played(soak, steps, f"{site['layout']}-{site['engine']}-{seed}-{number}")
                 minutes += (time.monotonic() - begin) / 60
                 if record.product() != product:

@@ -18,6 +18,7 @@ import clients
 import histories
 import judge
 from changes import Changes
+from fencers import Fencers
 from histories import Step
 from judge import Finding, Reading
 from lab_hosts import eventually
@@ -39,6 +40,8 @@ AS_GATEWAY = "curl --silent --fail --max-time 10 localhost:8008/replica"
 ROWS = "SELECT count(*), md5(string_agg(one::text, '' ORDER BY one::text)) FROM {} AS one"
 #: How the operations begin that every healthy cluster allows.
 ALWAYS_POSSIBLE = ("backup", "configure", "rotate_", "site", "switchover", "verify")
+#: After these steps, a host's kernel may answer no other host.
+HIDING = ("off", "cut", "part", "wipe", "old_disk")
 #: How often the operator begins such an operation again.
 TRIES = 3
 #: A member that `status` calls healthy has caught up within this time.
@@ -137,6 +140,9 @@ class Round:
         self._on_call = OnCall(soak.machines, folder, self.note)
         self._on_call.targets = {target(one): one.time for one in soak.readings}
         self._hosts = hosts_by_role(soak.machines, soak.primary())
+        self._fencers = Fencers(soak.machines)
+        #: The hosts that a step has switched off, or hidden from another host.
+        self._hidden: set[str] = set()
         self._background, self._begun_runs = ThreadPoolExecutor(), list[Future[Result]]()
         self._until_judged = contextlib.ExitStack()
         self._copied: list[str] = []
@@ -160,6 +166,7 @@ class Round:
             print(line, file=page)
 
     def play(self, steps: t.Sequence[Step]) -> list[Finding]:
+        begun = time.time()
         roles = ", ".join(f"{role}: {' '.join(hosts)}" for role, hosts in self._hosts.items())
         head = f"# {histories.written(steps)}\n\nBegun {datetime.now(UTC):%F %T} UTC. {roles}.\n\n"
         self._page.write_text(f"{head}| second | event |\n|---|---|\n", encoding="utf-8")
@@ -178,7 +185,7 @@ class Round:
             self._wait()
             self._end_faults()
             self.counted += sum(run.result().acted for run in self._begun_runs)
-            found = list(dict.fromkeys(self._judged()))
+            found = list(dict.fromkeys([*self._judged(), *self._judged_fences(begun)]))
         for finding in found:
             self.note(f"**Finding, {finding.kind}:** {finding.text}")
         if found:
@@ -199,6 +206,8 @@ class Round:
             case "mistake":
                 table, primary = TABLES[step.targets[0]], self._machines.primary() or self._hosts["primary"][0]
                 self.counted += self._machines.sql(primary, table.mistake, table.database, seconds=10) is not None
+            case verb if verb in histories.OF_FAST_FAILOVER:
+                getattr(self._fencers, verb)(*step.targets)
             case "advice" | "failover":
                 self._start(self._on_call.follow, self._command(step))
             case "restore":
@@ -224,6 +233,7 @@ class Round:
         )
         self.note(f"{step.verb} {', '.join(hosts)}")
         self.counted += self._hits(step.verb, hosts)
+        self._hidden.update(hosts if step.verb in HIDING else ())
         getattr(self._machines, step.verb)(*hosts)
 
     def _hits(self, verb: str, hosts: list[str]) -> bool:
@@ -299,6 +309,7 @@ class Round:
     def _end_faults(self) -> None:
         self.note("**All faults end**")
         self._on_call.disturb()
+        self._fencers.end_faults()
         self._machines.end_faults()
         clients.end_nuisances(self._machines)
         self._on_call.faults_ended = True
@@ -312,6 +323,12 @@ class Round:
         except Unhealthy as error:
             unhealthy = [Finding("wrong verdict", f"status passed, but {error}")]
         return self._found + unhealthy + self._judged_by_the_primary(HEALTHY_SECONDS)
+
+    def _judged_fences(self, since: float) -> list[Finding]:
+        fences = self._fencers.fences(since)
+        for one in fences:
+            self.note(f"the fast failover had fenced {one.member} in second {one.decided - since:.0f}")
+        return list(judge.of_fences(self._soak.tellers.transfers(), fences, self._hidden))
 
     def _judged_by_the_primary(self, seconds: float) -> list[Finding]:
         """Count the rows on the primary, if it commits within this time. Otherwise, it may be a replaced primary."""

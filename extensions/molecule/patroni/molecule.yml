@@ -1,16 +1,14 @@
 ---
 # All scenarios share ../config.yml. The lab is described in ../vars/patroni.yml.
+# `make lab-test SCENARIOS=patroni` first runs README.md's `make drill` on this lab.
 scenario:
   test_sequence:
-    - destroy
     - create
     - converge
     - idempotence
-    - side_effect ../drills/planned_switchover.yml
-    - side_effect ../drills/primary_host_lost.yml
-    - side_effect ../drills/data_loss.yml
+    - side_effect ../drills/etcd_lost.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - destroy
 verifier:
   env:
-    RESILIENCE_SCENARIOS: planned_switchover primary_host_lost data_loss
+    RESILIENCE_SCENARIOS: etcd_lost ${RESILIENCE_DRILLED}

@@ -76,6 +76,7 @@
       fraiseql.resilience.require:
         that: cluster.engine in drill_engines | default([cluster.engine], true)
         message: The scenario {{ resilience_scenario }} cannot be drilled with the failover engine {{ cluster.engine }}
+        next_step: to drill it in a lab, run make lab-down, and then make drill with ENGINE={{ drill_engines | default([]) | first | default('') }}
 
     - name: Read the status and the incidents of a cluster outside a lab
       when: not hostvars.localhost.in_lab

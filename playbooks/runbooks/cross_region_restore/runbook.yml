@@ -7,7 +7,7 @@ reviewed: 2026-11-26
 review_days: 90
 applies_to:
   postgresql: [15, 17]
-  engines: [manual]
+  engines: [manual, patroni]
   topology: A repository that is not on the members' hosts. If only the object store is left, name the lost region.
 severity:
   level: sev1

@@ -7,7 +7,7 @@ reviewed: 2026-11-26
 review_days: 90
 applies_to:
   postgresql: [15, 17]
-  engines: [manual]
+  engines: [manual, patroni]
   topology: A primary and a standby on another host. Patroni does not fail over if it hangs together with the primary.
 severity:
   level: sev1

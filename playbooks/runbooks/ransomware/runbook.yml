@@ -7,7 +7,7 @@ reviewed: 2026-11-26
 review_days: 90
 applies_to:
   postgresql: [15, 17]
-  engines: [manual]
+  engines: [manual, patroni]
   topology: A second repository in a bucket with versions and a lock, whose owner's key lies on the control node alone.
 severity:
   level: sev1

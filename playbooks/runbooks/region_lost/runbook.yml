@@ -7,7 +7,7 @@ reviewed: 2026-11-26
 review_days: 90
 applies_to:
   postgresql: [15, 17]
-  engines: [manual]
+  engines: [manual, patroni]
   topology: A standby in another region, a fence agent for each member, and an object store there for new backups.
 severity:
   level: sev1

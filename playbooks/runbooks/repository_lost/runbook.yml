@@ -7,7 +7,7 @@ reviewed: 2026-11-26
 review_days: 90
 applies_to:
   postgresql: [15, 17]
-  engines: [manual]
+  engines: [manual, patroni]
   topology: A second repository in an object store. Without one, all old backups are lost.
 severity:
   level: sev2

@@ -86,7 +86,7 @@
     state: sealed
     judged: "{{ judged }}"
     report:
-      not_tested: "{{ not_tested }}"
+      not_tested: "{{ not_tested + (drill_plan.assumed | default([]) if outage_expected else []) }}"
       versions: >-
         {{ {'postgresql': cluster.members | map(attribute='version') | select | unique | join(', '),
             'pgbackrest': backrest.stdout | split | last}

@@ -92,7 +92,7 @@
   vars:
     etcd_answers: "{{ 0 in etcd_asked.results | default([]) | map(attribute='rc', default=1) }}"
     repair_members: run patronictl list on a member, repair the members that it shows as failed
-    repair_etcd: make sure that a member runs, and that etcd.service runs on most of its hosts and has disk space
+    repair_etcd: make sure that a member runs, and that etcd.service runs on most of its hosts and has disk space (runbook etcd_lost)
     # Patroni promotes only the last leader or its synchronous standby. Here etcd and all hosts answer, and no member replays its WAL.
     no_candidate: >-
       {{ etcd_answers and taken_over.patroni.seen and taken_over.patroni.leader is none

@@ -94,6 +94,8 @@ class Etcd:
                 problems.append(f"{host}: {error}")
                 # The next call does not wait for this host.
                 self._hosts.sort(key=host.__eq__)
+        # A new, empty etcd never answers a token of the old one.
+        self._token = ""
         raise UnknownError(
             f"etcd does not answer, or has no quorum: {'; '.join(problems)}",
             next_step="start etcd.service on most of its hosts, then run this command again",

@@ -127,6 +127,12 @@ def _of(engine: Engine, primary: str | None, members: t.Collection[str]) -> t.It
         )  # fmt: skip
 
 
+def etcd_hazards(hosts: t.Sized, problems: t.Collection[str]) -> list[Hazard]:
+    """A hazard if the hosts with ``problems`` leave etcd without a majority."""
+    said = f"etcd has no majority, because it is not healthy on {', '.join(problems)}. Patroni cannot fail over"
+    return [Hazard("patroni_etcd_lost", Verdict.FAILED, said)] if problems and 2 * len(problems) >= len(hosts) else []
+
+
 def ineligible(
     engine: t.Mapping[str, t.Any] | None, names: t.Iterable[str], elsewhere: t.Collection[str] = ()
 ) -> dict[str, str]:

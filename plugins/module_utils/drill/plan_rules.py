@@ -49,6 +49,8 @@ KINDS: t.Final = {
     "primary_unresponsive": ("primary_fault", ("isolated", "stopped")),
     "region_lost": ("region_fault", ("cut",)),
 }
+#: A report that has this among the things not tested also says so beside its RTO.
+AT_ONCE: t.Final = "The time until a person acts. The RTO assumes that a person starts the recovery at once"
 #: These options make the drill lose rows on purpose.
 LOSING = ("behind_seconds", "region_behind_seconds", "region_behind_segments")
 
@@ -107,6 +109,11 @@ class Request:
         )
 
     @property
+    def stands_in_for_person(self) -> bool:
+        """Whether the drill starts a recovery that would otherwise wait for a person."""
+        return self.needs_person if self.victims else self.scenario not in ("planned_switchover", "incident")
+
+    @property
     def protection(self) -> str:
         return str(self.layout["hosts"][self.cluster["primary"]]["settings"]["resilience_protection"])
 
@@ -132,6 +139,7 @@ def plan(request: Request) -> dict[str, t.Any]:
         "monitor": next((host for host in observers if host not in request.victims), observers[0]),
         "repo": next(reversed(_stores(request)), None),
         "lines": list(_lines(request, seconds)), "not_tested": list(_not_tested(request)),
+        "assumed": [AT_ONCE] * request.stands_in_for_person,
     }  # fmt: skip
 
 
@@ -272,8 +280,6 @@ def _loss(request: Request) -> str:
 
 
 def _not_tested(request: Request) -> t.Iterator[str]:
-    if request.victims and request.needs_person:
-        yield "The time until a person acts. The RTO assumes that the recovery starts in the second of the outage"
     if request.scenario == "primary_host_lost" and request.is_cut:
         yield "The loss of the primary's disks, and a new host in its place"
     if request.scenario == "spare_restore":

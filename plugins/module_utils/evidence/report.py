@@ -195,9 +195,11 @@ def assemble(about: Circumstances, given: t.Mapping[str, t.Any], timeline: Chain
 def summary(report: t.Mapping[str, t.Any]) -> dict[str, t.Any]:
     """The figures for one row of the drill summary."""
     chain = report["chain"]
+    # Patroni may have ended the outage before a playbook decides anything.
+    after_decision = _minus(chain["t7"], report["decided_seconds"])
     return {
         "detected_seconds": chain["t3"],
-        "decided_to_first_ack_seconds": _minus(chain["t7"], report["decided_seconds"]),
+        "decided_to_first_ack_seconds": None if (after_decision or 0) < 0 else after_decision,
         "rto_seconds": report["rto_seconds"],
         "lost_transactions": report["rpo"]["transactions"],
         "rpo_seconds": report["rpo"]["seconds"],

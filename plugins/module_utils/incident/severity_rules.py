@@ -46,6 +46,7 @@ _HAZARDS = {
     "commits_unprotected": (SEV2, "acknowledged commits can be lost"),
     "commits_unconfirmed": (SEV2, "new commits are lost if the primary is lost"),
     "patroni_unconfirmed": (SEV2, "new commits are lost if the primary is lost"),
+    "patroni_etcd_lost": (SEV2, "a lost primary would not be replaced"),
 }
 _COMPONENTS = {
     "checksums": (SEV1, "stored data are damaged"),

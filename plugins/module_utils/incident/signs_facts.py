@@ -23,7 +23,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.member
     read_members,
     ssh_ports,
 )
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import read_engine
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patroni import etcd_problems, read_engine
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.rest import ask
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline
@@ -140,15 +140,17 @@ def _greeted(place: t.Sequence[t.Any], seconds: float) -> Record:
 
 
 def _cluster(descriptor: str, login: Mapping[str, t.Any], seconds: float) -> Record:
-    """Return members and hazards, by the same rules as the module cluster_info."""
+    """Return members and hazards, by the rules of the module cluster_info, and the loss of etcd."""
     facts = {**read_descriptor(descriptor), **login}
-    with ThreadPoolExecutor(max_workers=1) as pool:
+    with ThreadPoolExecutor(max_workers=2) as pool:
         asked = pool.submit(read_engine, facts, timeout=seconds)
+        of_etcd = pool.submit(etcd_problems, facts, timeout=seconds)
         members = read_members(facts, timeout=seconds, run=run)
     engine = asked.result()
     primary = topology_rules.sole_primary(members)
     found = topology_rules.hazards(members, {slot_name(name): name for name in facts.get("receivers", [])})
     found += patroni_rules.hazards(engine, primary.name if primary else None, [one.name for one in members])
+    found += patroni_rules.etcd_hazards(facts.get("etcd", []), of_etcd.result() or {})
     return {
         "members": [
             {

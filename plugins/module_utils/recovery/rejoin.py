@@ -16,6 +16,7 @@ import typing as t
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.operation_lock import alone
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.slots import slot_name
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import Deadline, Wait, poll
@@ -203,12 +204,12 @@ def act(
 def keep_before_patroni(member: t.Mapping[str, t.Any], *, run: Runner) -> None:
     """Save what only this stopped member has, because Patroni is about to overwrite it.
 
-    :raises ResilienceError: the primary does not answer, or the rows cannot be saved.
+    :raises ResilienceError: another operation uses the data, the primary does not answer, or the rows cannot be saved.
     """
-    primary = _primary(member, run)
-    decision = plan(member, primary, accept_loss=True)
-    diverged.demand_room(member, decision.fork_lsn, run=run)
-    _remembered(_set_aside(member, decision.fork_lsn, decision.timelines, True, run))
+    with alone("data", "the rescue of rows", wait=BUSY_SECONDS):
+        decision = plan(member, _primary(member, run), accept_loss=True)
+        diverged.demand_room(member, decision.fork_lsn, run=run)
+        _remembered(_set_aside(member, decision.fork_lsn, decision.timelines, True, run))
 
 
 def keep_before_rebuild(member: t.Mapping[str, t.Any], *, run: Runner) -> bool:

@@ -13,6 +13,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
+from ansible_collections.fraiseql.resilience.plugins.module_utils.drill.plan_rules import AT_ONCE
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import clocks, ledger, picture, signature
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.picture import Mark, Scene, Window
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.report import api_lines
@@ -53,6 +54,7 @@ APPROVALS = {
     "{workflow_job}",
     "break_glass": "no approver for {subject}, as decided by {requester}, {at}; needed were {needed}. Reason: {reason}",
 }
+IF_AT_ONCE: t.Final = "if a person acts at once"
 
 
 def page(report: t.Mapping[str, t.Any], ledger_lines: bytes) -> bytes:
@@ -87,11 +89,16 @@ def view(report: t.Mapping[str, t.Any], ledger_lines: bytes) -> dict[str, t.Any]
     }
 
 
+def assumes_person(report: t.Mapping[str, t.Any]) -> bool:
+    return AT_ONCE in report["not_tested"]
+
+
 def figures(report: t.Mapping[str, t.Any]) -> list[dict[str, str | None]]:
     """The figures at the top: name, value, objective, and whether it was reached."""
     aims, rpo, short = report["objectives"], report["rpo"], report["summary"]
+    rto = f"RTO {IF_AT_ONCE}" if assumes_person(report) else "RTO"
     return [
-        _figure("RTO", report["rto_seconds"], picture.seconds, aims.get("rto_seconds")),
+        _figure(rto, report["rto_seconds"], picture.seconds, aims.get("rto_seconds")),
         _figure("lost transactions", rpo["transactions"], str, None),
         _figure("RPO", rpo["seconds"], picture.seconds, aims.get("rpo_seconds")),
         _figure("WAL lost", rpo["wal_bytes"], size, None),

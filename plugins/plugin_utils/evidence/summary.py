@@ -140,7 +140,15 @@ def verdict(rows: t.Sequence[Row]) -> Verdict:
 
 def cells(one: Row) -> list[str]:
     """The cells of a drill in the table."""
-    return [one.scenario, *(_cell(name, one.summary.get(name)) for _heading, name in COLUMNS), one.verdict.value]
+    shown = {name: _cell(name, one.summary.get(name)) for _heading, name in COLUMNS}
+    if notes([one]):
+        shown["rto_seconds"] = f"* {shown['rto_seconds']}"
+    return [one.scenario, *shown.values(), one.verdict.value]
+
+
+def notes(rows: t.Sequence[Row]) -> list[str]:
+    """What the marks in the cells mean."""
+    return [f"* {html.IF_AT_ONCE}"] if any(one.report and html.assumes_person(one.report) for one in rows) else []
 
 
 def _cell(name: str, value: t.Any) -> str:
@@ -159,7 +167,7 @@ def table(rows: t.Sequence[Row]) -> list[str]:
     reasons = [f"{one.scenario} {one.verdict.value}: {one.reason}" for one in rows if one.verdict is not Verdict.PASSED]
     again = repeated(rows)
     spread = ["", *aligned([SPREAD, *map(spread_cells, again)])] if again else []
-    return [*lines, *(["", *reasons] if reasons else []), *spread]
+    return [*lines, *notes(rows), *(["", *reasons] if reasons else []), *spread]
 
 
 def counted(rows: t.Sequence[Row]) -> str:
@@ -227,6 +235,7 @@ def write(directory: Path, cluster: str, rows: t.Sequence[Row], by: signature.Si
     shown = {
         "headings": headings(),
         "rows": [{"cells": cells(one), "row": one} for one in rows],
+        "notes": notes(rows),
         "verdict": found["verdict"],
         "spread": {"headings": SPREAD, "rows": [_spread_view(one) for one in again]},
     }

@@ -193,6 +193,8 @@ def _about(book: Runbook, level: Level | None) -> Iterator[str]:
         yield f"| [people](../escalation.md) | {_cell(str(level))} |"
     yield f"| longest path | {duration(until)}, if every step needs all of its time |"
     yield f"| owner | {_cell(book.owner)}; reviewed {book.reviewed}, next review after {book.review_days} days |\n"
+    if {"manual", "patroni"} <= {*book.engines}:
+        yield "With Patroni, never start, stop or promote PostgreSQL by hand. Use the step's playbook instead.\n"
     yield "## Detection\n"
     yield "Alerts: " + (", ".join(f"[{name}](../alerts.md#{name.lower()})" for name in book.alerts) or "none") + ".\n"
     if book.components:

@@ -47,3 +47,12 @@ def test_a_small_layout_keeps_the_steps_for_which_it_has_hosts() -> None:
     assert LAYOUTS["six"].possible(steps) == steps
     assert written(LAYOUTS["two"].possible(steps)) == "off near; crash near; switchover; +3 restore 1"
     assert written(LAYOUTS["one"].possible(steps)) == "+3 restore 1"
+
+
+def test_each_deck_tempts_the_fast_failover_in_three_ways_and_keeps_its_other_steps() -> None:
+    for seed in range(50):
+        rounds = [drawn(seed, number + 1, fast_failover=True) for number in range(ROUNDS)]
+        assert all(step in "".join(map(written, rounds)) for step in ("hang_agent", "kill_at", "part store primary"))
+        for number, steps in enumerate(rounds, 1):
+            rest = iter(steps)
+            assert all(step in rest for step in drawn(seed, number))

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from judge import MONEY, Reading, Run, Transfer, findings, of_service
+from judge import MONEY, Fence, Reading, Run, Transfer, findings, of_fences, of_service
 
 #: The readings are at 10 and at 100. The primary changes between 40 and 50.
 TRANSFERS = [
@@ -123,3 +123,13 @@ def test_clients_commit_during_planned_work_and_after_a_recovery(run: Run, acks:
     direct = [Transfer(f"pg-a1-{second}", second, second) for second in range(1, 130)]
     through_gateway = [Transfer(f"observer-{second}", second, second) for second in acks]
     assert [one.kind for one in of_service(direct + through_gateway, [run])] == found
+
+
+@pytest.mark.parametrize(
+    ("last_commit", "hidden", "is_needless"), [(97.0, ["a"], False), (99.5, ["a"], True), (97.0, ["b"], True)]
+)
+def test_a_fence_needs_a_host_that_is_hidden_and_serves_no_client(
+    last_commit: float, hidden: list[str], is_needless: bool
+) -> None:
+    transfers = [Transfer("observer-1", last_commit, last_commit + 0.1), Transfer("observer-2", 99.8, 103.0)]
+    assert bool(list(of_fences(transfers, [Fence("a", 100.0)], hidden))) == is_needless

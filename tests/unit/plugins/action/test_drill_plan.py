@@ -35,6 +35,21 @@ def test_a_real_host_is_cut_off_but_a_labs_host_is_removed() -> None:
 
 
 @pytest.mark.parametrize(
+    ("scenario", "engine", "assumes_person"),
+    [
+        ("primary_host_lost", "manual", True),
+        ("primary_host_lost", "patroni", False),
+        ("data_loss", "patroni", True),
+        ("planned_switchover", "manual", False),
+    ],
+)
+def test_the_plan_says_if_the_drill_stands_in_for_a_person(scenario: str, engine: str, assumes_person: bool) -> None:
+    asked = request(scenario, cluster={"primary": "pg-a1", "engine": engine})
+    in_lab = replace(asked, hosts={name: ["answers", "lab"] for name in asked.hosts})
+    assert bool(plan(in_lab)["assumed"]) == assumes_person
+
+
+@pytest.mark.parametrize(
     ("asked", "words"),
     [
         (request("primary_crash", allowed=[]), "does not allow"),

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import operation_lock
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni as collect
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import (
     InputError,
@@ -150,6 +151,13 @@ def test_a_refusal_after_patronis_stop_reports_a_change(monkeypatch: pytest.Monk
     with pytest.raises(RefusedError) as caught:
         patroni.rejoin.keep_before_rebuild({}, run=pytest.fail)
     assert caught.value.as_result()["changed"]
+
+
+def test_rows_are_not_kept_beside_another_operation(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    monkeypatch.setattr(operation_lock, "DIRECTORY", tmp_path)
+    monkeypatch.setattr(patroni.rejoin, "BUSY_SECONDS", 0.1)
+    with operation_lock.alone("data", "restore", wait=1), pytest.raises(RefusedError):
+        patroni.rejoin.keep_before_patroni({}, run=pytest.fail)
 
 
 @pytest.mark.parametrize(("timeline", "kept"), [(3, True), (None, True), (2, False)])

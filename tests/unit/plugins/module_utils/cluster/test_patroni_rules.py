@@ -88,3 +88,9 @@ def test_a_person_can_choose_a_reserve_but_no_member_that_the_site_forbids(
     engine = replace(HEALTHY, members={**HEALTHY.members, "pg-b1": far}).as_dict()
     assert patroni_rules.ineligible(engine, ["pg-b1"])
     assert (not patroni_rules.ineligible(engine, ["pg-b1"], ["pg-b1"])) is eligible
+
+
+@pytest.mark.parametrize(("hosts", "missing", "is_lost"), [(3, 1, False), (3, 2, True), (4, 2, True), (0, 0, False)])
+def test_etcd_is_lost_without_a_majority(hosts: int, missing: int, is_lost: bool) -> None:
+    names = [f"etcd-{number}" for number in range(hosts)]
+    assert bool(patroni_rules.etcd_hazards(names, names[:missing])) == is_lost

@@ -12,11 +12,12 @@ from evidence_folders import make_key, signers
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
+from ansible_collections.fraiseql.resilience.plugins.module_utils.drill.plan_rules import AT_ONCE
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import report, signature
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.bundle import Bundle
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof import Trusted
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.report import Circumstances
-from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import summary
+from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html, summary
 
 
 @pytest.fixture(scope="module")
@@ -52,6 +53,19 @@ def test_each_drill_is_one_row(sealed: Bundle, trusted: Trusted) -> None:
         "21.2 s",
         "passed",
     ]
+
+
+def test_an_rto_that_assumes_a_person_says_so_beside_the_figure(sealed: Bundle, trusted: Trusted) -> None:
+    row = summary.row(sealed.path, trusted)
+    assert row.report and "person" not in "".join(summary.table([row]))
+    row.report["not_tested"].append(AT_ONCE)
+    assert "* 4.31 s" in summary.table([row])[2] and "person" in summary.table([row])[3]
+    assert "person" in str(html.figures(row.report)[0]["name"])
+
+
+def test_a_recovery_before_any_decision_has_no_time_since_it(sealed: Bundle, trusted: Trusted) -> None:
+    late = {**(summary.row(sealed.path, trusted).report or {}), "decided_seconds": 9.0}
+    assert report.summary(late)["decided_to_first_ack_seconds"] is None
 
 
 def test_columns_are_aligned(sealed: Bundle, trusted: Trusted) -> None:

@@ -1,0 +1,61 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Disturb the fast failover on each observer, and read which hosts it has fenced."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from datetime import datetime
+
+from judge import Fence
+from machines import Machines
+
+TIMELINES = "/var/lib/fraiseql-resilience-fast-failover/evidence/*/timeline.jsonl"
+UNIT = "soak-kill"
+#: The next step of the service may take only milliseconds.
+KILLER = """
+import glob, os, subprocess, sys, time
+count = lambda: sum(open(path).read().count('"%s"' % sys.argv[2]) for path in glob.glob(sys.argv[1]))
+pid = int(subprocess.check_output("systemctl show --value --property=MainPID resilience-fast-failover".split()))
+before = count()
+while count() == before:
+    time.sleep(0.005)
+os.kill(pid or os.getpid(), 9)
+"""
+
+
+class Fencers:
+    def __init__(self, machines: Machines) -> None:
+        self._machines, self._observers = machines, machines.lab.group("observers")
+        self._hangs = machines.lab.directory / "power.hangs"
+
+    def hang_agent(self) -> None:
+        self._hangs.touch()
+
+    def free_agent(self) -> None:
+        """The agent now carries out what it was asked meanwhile."""
+        self._hangs.unlink(missing_ok=True)
+
+    def kill_at(self, event: str) -> None:
+        """Kill the service that next records this event."""
+        argv = ["systemd-run", "--collect", f"--unit={UNIT}", "python3", "-c", KILLER, TIMELINES, event]
+        self._on_each(f"systemctl stop {UNIT}; {shlex.join(argv)}")
+
+    def end_faults(self) -> None:
+        self.free_agent()
+        self._on_each(f"systemctl stop {UNIT}")
+
+    def fences(self, since: float) -> list[Fence]:
+        found = []
+        for lines in self._on_each(f"cat {TIMELINES} | grep '}}$' || true"):
+            for event in map(json.loads, lines.splitlines()):
+                if event["kind"] == "claimed":
+                    claim = Fence(event["member"], datetime.fromisoformat(event["utc"]).timestamp())
+                elif event["kind"] == "fenced" and claim.decided > since:
+                    found.append(claim)
+        return found
+
+    def _on_each(self, script: str) -> list[str]:
+        return [self._machines.said(host, script, seconds=10, user="root") or "" for host in self._observers]
