@@ -206,8 +206,6 @@ class Round:
             case "mistake":
                 table, primary = TABLES[step.targets[0]], self._machines.primary() or self._hosts["primary"][0]
                 self.counted += self._machines.sql(primary, table.mistake, table.database, seconds=10) is not None
-            case verb if verb in histories.OF_FAST_FAILOVER:
-                getattr(self._fencers, verb)(*step.targets)
             case "advice" | "failover":
                 self._start(self._on_call.follow, self._command(step))
             case "restore":
@@ -227,6 +225,9 @@ class Round:
         if step.verb == "cancel":
             self.counted += not all(run.done() for run in self._begun_runs)
             self._on_call.cancel()
+            return
+        if step.verb in histories.OF_FAST_FAILOVER:
+            getattr(self._fencers, step.verb)(*step.targets)
             return
         hosts = (
             self._copied if step.verb == "old_disk" else [host for role in step.targets for host in self._hosts[role]]

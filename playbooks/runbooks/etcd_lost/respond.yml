@@ -90,8 +90,7 @@
           systemctl kill --signal=KILL etcd.service 2>/dev/null || true
           if systemctl cat etcd.service >/dev/null 2>&1; then systemctl stop etcd.service; fi
           if [ -e {{ data | quote }} ]; then mv --no-target-directory {{ data | quote }} {{ data | quote }}.kept-"$(date --utc +%Y%m%dT%H%M%SZ)"; fi
-          mkdir --parents /var/lib/etcd
-          touch {{ data | quote }}.replaced
+          install -D --mode=0644 /dev/null /etc/fraiseql-resilience/etcd.replaced
         executable: /bin/bash
       changed_when: true
       when: anew
@@ -106,7 +105,7 @@
 
     - name: Check whether etcd was replaced
       ansible.builtin.stat:
-        path: "{{ data }}.replaced"
+        path: /etc/fraiseql-resilience/etcd.replaced
       register: etcd_replaced
 
     # An empty etcd never answers a token of the old one, and Patroni keeps its token until it ends. If it is killed, systemd starts it
@@ -132,7 +131,7 @@
 
     - name: Remove the mark that etcd was replaced
       ansible.builtin.file:
-        path: "{{ data }}.replaced"
+        path: /etc/fraiseql-resilience/etcd.replaced
         state: absent
 
 - name: Check the runbook's result and sign its evidence

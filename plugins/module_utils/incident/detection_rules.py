@@ -178,7 +178,8 @@ def next_playbook(found: Sequence[Match], seen: Observation) -> str | None:
     if "primary_replaced" in hazards and "two_primaries" not in hazards:
         return "rejoin"
     # Patroni has no runbook for a stopped primary, so the one for stopped standbys would rank first.
-    if seen.engine == "patroni" and seen.suspects and hazards.get("no_primary") == "failed":
+    can_elect = seen.engine == "patroni" and "patroni_etcd_lost" not in hazards
+    if can_elect and seen.suspects and hazards.get("no_primary") == "failed":
         return "failover"
     if found and found[0].score > THRESHOLD:
         book = found[0].book

@@ -4,7 +4,7 @@
     cmd: |
       systemctl is-active etcd.service
       test ! -e /etc/fraiseql-resilience/etcd.password || echo used
-      test ! -e /var/lib/etcd/{{ resilience_cluster }}.replaced || echo replaced
+      test ! -e /etc/fraiseql-resilience/etcd.replaced || echo replaced
       test -d /var/lib/etcd/{{ resilience_cluster }}/member/wal || exit 0
       echo member
       sed -n 's/^ETCD_INITIAL_CLUSTER_STATE=existing$/joined/p; /^ETCD_INITIAL_CLUSTER_TOKEN=/p' /etc/default/etcd

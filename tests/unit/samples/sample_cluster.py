@@ -12,7 +12,7 @@ import json
 import typing as t
 from dataclasses import replace
 
-from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import topology_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_rules, topology_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.topology_rules import Member, Standing
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.answers import Answers, Caller
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.member_rules import Reading, Result
@@ -116,6 +116,8 @@ class Lab:
         self.alerts_reason = ""
         self.cluster_reason = ""
         self.without_details: set[str] = set()
+        #: With Patroni, the hosts whose etcd is not healthy.
+        self.without_etcd: list[str] = []
 
     # Faults -----------------------------------------------------------------------------------------------------------
 
@@ -238,13 +240,14 @@ class Lab:
         """Return what incident/signs_facts.py would collect."""
         members = list(self.members.values())
         hazards = topology_rules.hazards(members, {"repo_a_receiver": "repo-a-receiver"})
+        hazards += patroni_rules.etcd_hazards(["repo-a", "store-b", "observer"], self.without_etcd)
         cluster = {
             "members": [
                 {"name": one.name, "standing": one.standing.value, "reason": one.reason,
                  "receiving_from": one.receiving_from} for one in members
             ],
             "hazards": [one.as_dict() for one in hazards],
-            "engine": "manual",
+            "engine": "patroni" if self.without_etcd else "manual",
         }  # fmt: skip
         return {
             "agents": {host: self._agent(host) for host in CHECKS_OF},

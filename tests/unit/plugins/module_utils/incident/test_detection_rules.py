@@ -362,6 +362,11 @@ def dependency_lost(*consequences: str) -> Lab:
     return lab
 
 
+def etcd_lost(lab: Lab) -> Lab:
+    lab.without_etcd = ["repo-a", "store-b"]
+    return lab
+
+
 def split() -> Lab:
     lab = promoted_beside()
     two = "2 of 3 members serve as primary: pg-a1, pg-b1"
@@ -446,6 +451,7 @@ SCENARIOS: list[tuple[str, str, Lab]] = [
     ("gateway_down", "PgBouncer", gateway_closed("pgbouncer", "PgBouncer does not answer: Connection refused")),
     ("gateway_down", "HAProxy", gateway_closed("haproxy", "127.0.0.1:5000 does not answer: Connection refused")),
     ("agent_down", "", agent_stopped()),
+    ("etcd_lost", "", etcd_lost(Lab())),
     ("dependency_lost", "with a ready application", dependency_lost()),
     ("dependency_lost", "with an application that is not ready", dependency_lost("application_readiness")),
     ("application_crashed", "on one host", application_crashed("app-a")),
