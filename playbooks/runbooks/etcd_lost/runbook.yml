@@ -44,7 +44,7 @@ steps:
     evidence: [which hosts of etcd name the primary]
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_within: 0}}
     command:
-      - {host: members, run: sudo -u postgres patronictl --config-file /etc/patroni/config.yml list | grep Leader}
+      - {host: members, run: sudo -u postgres patronictl --config-file=/etc/patroni/config.yml list | grep Leader}
     next: {success: steady, failure: hosts, unknown: hosts}
   - id: hosts
     type: manual
@@ -76,7 +76,7 @@ steps:
     seconds: 300
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER}}
     command:
-      - {host: members, run: sudo -u postgres patronictl --config-file /etc/patroni/config.yml list | grep Leader}
+      - {host: members, run: sudo -u postgres patronictl --config-file=/etc/patroni/config.yml list | grep Leader}
     next: {success: rejoin, failure: escalated, unknown: escalated}
   - id: rejoin
     type: action
@@ -87,7 +87,7 @@ steps:
     approvals: 1
     rollback: Rows that only one member had are kept on its host, in /var/lib/fraiseql-resilience/diverged.
     task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
-    no_command: Patroni rejoins a member by itself, but only the playbook sets up a new host.
+    no_command: Patroni rejoins a member by itself, but a new host needs its setup.
     next: {success: site, failure: site, unknown: site}
   - id: site
     type: action
@@ -96,7 +96,7 @@ steps:
     seconds: 3600
     destructive: none
     task: {playbook: site, variables: {resilience_cluster: $CLUSTER, resilience_site_trial: "false"}}
-    no_command: Only the playbook sets up a new host.
+    no_command: The settings of a new host are in the inventory.
     next: {success: whole, failure: escalated, unknown: escalated}
   - id: whole
     type: check
@@ -105,7 +105,7 @@ steps:
     seconds: 120
     task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: after.json}}
     command:
-      - {host: members, run: sudo -u postgres patronictl --config-file /etc/patroni/config.yml list | grep Leader}
+      - {host: members, run: sudo -u postgres patronictl --config-file=/etc/patroni/config.yml list | grep Leader}
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: steady, type: end, title: etcd is healthy; find out why it seemed lost, verdict: unknown}
   - {id: done, type: end, title: Patroni can fail over again, verdict: passed}
