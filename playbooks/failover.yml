@@ -329,6 +329,8 @@
         msg: >-
           {{ cluster.primary }} is primary on timeline {{ cluster.timeline }}.
           {% for warning in warnings %}WARNING: {{ warning }}. {% endfor %}
-          {{ 'Next: when %s can run again, run the playbook rejoin.' | format((absent + left_out) | join(' and ')) if absent + left_out else '' }}
+          {{ 'Next: when %s can run again, run the playbook rejoin.' | format(awaited | join(' and ')) if awaited else '' }}
+      vars:
+        awaited: "{{ absent + left_out | map('regex_replace', '^', 'repository ') }}"
       register: result_lines
       when: not nested

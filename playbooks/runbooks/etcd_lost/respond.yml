@@ -23,6 +23,15 @@
         message: The collection has set up no etcd for {{ resilience_cluster }}
         kind: input
 
+    # A Patroni that has started without etcd opens no port, and knows no other member.
+    - name: Check on which members Patroni answers
+      fraiseql.resilience.shell_info:
+        cmd: timeout 5 bash -c ': </dev/tcp/{{ host.address }}/{{ host.settings.patroni_rest_port }}' && echo answers || true
+      vars:
+        host: "{{ resilience_layout.hosts[item] }}"
+      loop: "{{ cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | map(attribute='name') }}"
+      register: patronis
+
 - name: Start etcd on all of its hosts
   hosts: "{{ hostvars.localhost.resilience_layout.etcd | default([]) }}"
   gather_facts: true
@@ -36,23 +45,31 @@
     with_data: >-
       {{ ansible_play_hosts | map('extract', hostvars) | selectattr('etcd_data.stat.exists') | map(attribute='inventory_hostname') }}
     anew: "{{ 2 * with_data | length <= resilience_layout.etcd | length }}"
+    # An empty etcd does not say which member has all commits, and the first Patroni that finds no better member takes the lock. That is
+    # safe only if all of them know each other. Otherwise, Patroni runs on the leader alone.
+    informed: "{{ hostvars[resilience_layout.observer].patronis.results | selectattr('stdout') | map(attribute='item') }}"
+    in_touch: "{{ informed is superset(resilience_layout.members) and 'two_primaries' not in seen.hazards | map(attribute='code') }}"
+    leader: "{{ seen.primary or resilience_candidate | default('', true) }}"
+    others: "{{ seen.members | selectattr('ssh_answers') | map(attribute='name') | reject('==', leader) }}"
   tasks:
     - name: Check whether the host has the data of etcd
       ansible.builtin.stat:
         path: "{{ data }}/member/wal"
       register: etcd_data
 
-    # An empty etcd does not say which standby was synchronous. Patroni then takes the one with the most WAL among those that answer.
     - name: Check that an empty etcd cannot cost acknowledged commits
       fraiseql.resilience.require:
-        that: not anew or seen.primary is not none or silent | length == 0 or resilience_accept_loss | default('', true) | length > 0
+        that: not anew or in_touch or seen.primary is not none or (leader in resilience_layout.members and is_accepted)
         message: >-
-          No member is primary, and PostgreSQL does not answer on {{ silent | join(', ') }}. With an empty etcd, Patroni would promote
-          another member, which may lack acknowledged commits
-        next_step: start Patroni there, then run this command again. If these members are lost for good, accept the loss with the command below
-        next_variables: {resilience_accept_loss: "{{ silent | join(' and ') }} cannot return"}
+          The cluster does not have one primary, and Patroni or PostgreSQL does not answer on
+          {{ resilience_layout.members | difference(informed) | sort | join(', ') | default('no member', true) }}. With an empty etcd,
+          Patroni could promote a member that lacks acknowledged commits
+        next_step: >-
+          name the member that was primary last; if it is lost, its synchronous standby. Patroni's journal on each member shows them.
+          Commits that this member lacks are lost
+        next_variables: {resilience_candidate: <member>, resilience_accept_loss: <reason>}
       vars:
-        silent: "{{ seen.members | rejectattr('standing', '==', 'standby') | map(attribute='name') }}"
+        is_accepted: "{{ resilience_accept_loss | default('', true) | length > 0 }}"
       run_once: true
 
     - name: Check that --limit leaves out no host of etcd
@@ -67,7 +84,8 @@
       ansible.builtin.debug:
         msg: >-
           The data of etcd are on {{ with_data | join(', ') | default('no host', true) }}.
-          {{ 'An empty etcd would begin. Patroni would fill it, and keep a primary that runs' if anew else 'etcd would start with them' }}
+          {{ 'An empty etcd would begin, and Patroni would fill it.' if anew else 'etcd would start with them.' }}
+          {{ 'Until the playbook rejoin, only %s would run.' | format(leader) if anew and not in_touch else '' }}
       register: result_lines
       run_once: true
       when: ansible_check_mode
@@ -80,6 +98,16 @@
       ansible.builtin.include_tasks: ../../tasks/new_host/survey_host.yml
       vars:
         new_host: true
+
+    - name: Stop Patroni on each member that must not take the lock
+      ansible.builtin.shell:
+        cmd: "! systemctl cat {{ unit }} >/dev/null 2>&1 || systemctl stop {{ unit }}"
+      vars:
+        unit: "{{ resilience_layout.hosts[item].settings.resilience_patroni_unit | quote }}"
+      loop: "{{ others if anew and not in_touch else [] }}"
+      delegate_to: "{{ item }}"
+      changed_when: true
+      run_once: true
 
     # The mark lets the role begin an empty etcd. It stays until Patroni uses that, so a killed run can be continued.
     - name: Stop etcd, and put what is left of its data aside
@@ -94,6 +122,12 @@
         executable: /bin/bash
       changed_when: true
       when: anew
+
+    - name: Free the space of an etcd that has reached its quota
+      ansible.builtin.include_role:
+        name: fraiseql.resilience.etcd
+        tasks_from: space.yml
+      when: not anew and etcd_data.stat.exists
 
     - name: Set up etcd and its logins
       ansible.builtin.include_role:
@@ -114,16 +148,14 @@
       ansible.builtin.shell:
         cmd: |
           set -euo pipefail
-          systemctl is-active --quiet {{ unit }} || exit 0
           old=$(systemctl show --value --property=MainPID {{ unit }})
-          systemctl kill --kill-who=main --signal=KILL {{ unit }}
+          if [ "$old" != 0 ]; then systemctl kill --kill-who=main --signal=KILL {{ unit }}; else systemctl start {{ unit }}; fi
           timeout 120 bash -c "until [ ! -e /proc/$old ] && : </dev/tcp/{{ host.address }}/{{ host.settings.patroni_rest_port }}; do sleep 0.5; done"
         executable: /bin/bash
       vars:
         host: "{{ resilience_layout.hosts[item] }}"
         unit: "{{ host.settings.resilience_patroni_unit | quote }}"
-        answering: "{{ seen.members | selectattr('ssh_answers') | map(attribute='name') }}"
-      loop: "{{ answering | select('==', seen.primary) + answering | reject('==', seen.primary) }}"
+      loop: "{{ [leader] | select + others | select('in', informed if in_touch or not anew else []) }}"
       delegate_to: "{{ item }}"
       changed_when: true
       run_once: true

@@ -1,7 +1,7 @@
 ---
 schema: fraiseql.resilience/runbook/1
 id: etcd_lost
-title: etcd has no majority
+title: etcd has no majority, or no space
 owner: Database on call
 reviewed: 2027-01-04
 review_days: 90
@@ -60,7 +60,8 @@ steps:
     type: action
     title: Start etcd, empty if most hosts have lost its data
     text: >-
-      A primary that runs stays the primary. Without one, all members must answer, so that Patroni promotes the one with the most WAL.
+      This also frees the space of an etcd that has reached its quota. A primary that runs stays the primary. If a member is missing, the
+      other standbys are stopped until the step that rejoins them; without a primary, the run then asks which member is to lead.
     phase: recovery
     seconds: 900
     destructive: reversible
@@ -80,7 +81,7 @@ steps:
     next: {success: rejoin, failure: escalated, unknown: escalated}
   - id: rejoin
     type: action
-    title: Rejoin the members that were lost with etcd
+    title: Rejoin the members that are stopped or new
     phase: aftercare
     seconds: 7200
     destructive: reversible

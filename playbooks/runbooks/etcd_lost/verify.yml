@@ -22,8 +22,11 @@
           export ETCDCTL_API=3 ETCDCTL_USER="root:$(cat /etc/fraiseql-resilience/etcd.password)"
           export ETCDCTL_CACERT={{ host.tls.ca | quote }} ETCDCTL_CERT={{ host.tls.cert | quote }} ETCDCTL_KEY={{ host.tls.key | quote }}
           export ETCDCTL_ENDPOINTS=https://{{ host.place }}:{{ host.settings.etcd_client_port }}
+          # With an alarm, etcd still answers, but takes no change.
+          test -z "$(etcdctl alarm list)" || exit 0
           etcdctl get --print-value-only {{ prefix }}/leader | sed 's/^/leader=/'
           etcdctl get --keys-only --prefix {{ prefix }}/members/ | sed 's|.*/||'
+          true
       vars:
         host: "{{ resilience_layout.hosts[item] }}"
         prefix: "{{ ('/service/' ~ resilience_cluster) | quote }}"
@@ -44,7 +47,7 @@
           - name: etcd_knows_the_cluster
             verdict: "{{ 'passed' if agreeing | length > 0 and agreeing == resilience_layout.etcd else 'failed' }}"
             reason: >-
-              of {{ resilience_layout.etcd | join(', ') }}, the primary's lock and each member that runs are known to
+              of {{ resilience_layout.etcd | join(', ') }}, the primary's lock and each member that runs are known, without an alarm, to
               {{ agreeing | join(', ') | default('no host', true) }}
           - name: patroni_has_one_leader
             verdict: "{{ cluster.verdict }}"

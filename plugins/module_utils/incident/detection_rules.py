@@ -280,6 +280,9 @@ def _missing(sign: Sign, seen: Observation) -> str:
 
 def _explained(book: Runbook, shown: set[Fact], seen: Observation) -> set[Fact]:
     """Return the problems that a runbook explains: its signs, problems of hosts that are down, and consequences."""
+    # Without etcd, Patroni starts and promotes no member. So no other repair can come first.
+    if any(fact.name == "patroni_etcd_lost" for fact in shown):
+        return set(seen.wrong)
     gone = {fact.host for fact in shown if _tells_gone(fact)}
     about = {fact for fact in seen.wrong if fact.host in gone and (fact.name == AGENT or fact.source == "hazard")}
     follows = set().union(*(_FOLLOWS.get(kind, frozenset()) for kind in _failing(shown | about, seen)))

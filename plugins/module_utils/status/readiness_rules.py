@@ -444,7 +444,7 @@ def advice(
         return completion
     if (cluster or {}).get("engine") == "manual" and codes <= OTHER_TIMELINE:
         return "runbooks.split_brain.respond", {}
-    if "etcd" in codes and codes <= {"etcd", "cannot_serve", "restore_test"}:
+    if "etcd" in codes and codes <= {"etcd", "cannot_serve", "restore_test"} and not (cluster or {}).get("etcd_lost"):
         return "site", {}
     if codes == {"cannot_serve"}:
         return "status", {}

@@ -12,6 +12,7 @@ import typing as t
 from collections.abc import Iterator
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster import patroni_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Completed, Runner, run
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import copies
@@ -51,6 +52,7 @@ def of_observer(params: Result) -> Iterator[tuple[str, Result]]:
     cluster = state_facts.as_result(facts, *state_facts.read(facts, state_facts.TIMEOUT, run))
     # No hazard of the cluster: a recovery must go on while etcd lacks one host.
     cluster["etcd_problems"] = patroni.etcd_problems(facts, timeout=ETCD_SECONDS)
+    cluster["etcd_lost"] = bool(patroni_rules.etcd_hazards(facts.get("etcd", []), cluster["etcd_problems"] or {}))
     cluster["fencers"] = {
         one["name"]: witness.ask(one["address"], one["port"], state_facts.TIMEOUT)
         for one in facts.get("fast_failover", [])

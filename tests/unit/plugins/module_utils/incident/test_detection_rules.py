@@ -452,6 +452,7 @@ SCENARIOS: list[tuple[str, str, Lab]] = [
     ("gateway_down", "HAProxy", gateway_closed("haproxy", "127.0.0.1:5000 does not answer: Connection refused")),
     ("agent_down", "", agent_stopped()),
     ("etcd_lost", "", etcd_lost(Lab())),
+    ("etcd_lost", "with a standby", etcd_lost(Lab().loses("pg-a2").standby_away("pg-a2"))),
     ("dependency_lost", "with a ready application", dependency_lost()),
     ("dependency_lost", "with an application that is not ready", dependency_lost("application_readiness")),
     ("application_crashed", "on one host", application_crashed("app-a")),
