@@ -65,9 +65,8 @@
           {{ resilience_layout.members | difference(informed) | sort | join(', ') | default('no member', true) }}. With an empty etcd,
           Patroni could promote a member that lacks acknowledged commits
         next_step: >-
-          name the member that was primary last; if it is lost, its synchronous standby. Patroni's journal on each member shows them.
-          Commits that this member lacks are lost
-        next_variables: {resilience_candidate: <member>, resilience_accept_loss: <reason>}
+          find the member that was primary last in Patroni's journals; if it is lost, take its synchronous standby. Commits that this member
+          lacks are lost. Run this command again with -e resilience_candidate=<member> -e resilience_accept_loss=<reason>
       vars:
         is_accepted: "{{ resilience_accept_loss | default('', true) | length > 0 }}"
       run_once: true
