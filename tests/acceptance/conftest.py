@@ -35,6 +35,7 @@ LAST = (
     "test_rotation.py",
     "test_advice_patroni.py",
     "test_configure_patroni.py",
+    "test_patroni_second_faults.py",
 )
 FAILED = pytest.StashKey[bool]()
 

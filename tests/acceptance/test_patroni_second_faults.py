@@ -58,7 +58,7 @@ def test_without_a_primary_a_person_names_the_leader(patroni_lab: Lab, tmp_path:
 
     refused = lab.play(RESPOND, tmp_path)
     assert refused.rc != 0 and "Nothing was changed." in refused.said, refused.said[-3000:]
-    succeed(lab, tmp_path, RESPOND, resilience_candidate=leader, resilience_accept_loss="it was the last primary")
+    succeed(lab, tmp_path, RESPOND, candidate=leader, accept_loss="it was the last primary")
     succeed(lab, tmp_path, VERIFY, "rejoin")
     assert lab.primaries == [leader]
 
@@ -68,11 +68,11 @@ def test_a_full_etcd_fails_the_check_and_is_freed(patroni_lab: Lab, tmp_path: Pa
     for host in lab.group("etcd"):
         lab.said(host, "echo ETCD_QUOTA_BACKEND_BYTES=8000000 >>/etc/default/etcd && systemctl restart etcd")
     lab.said("observer", "bash -c %s", FULL)
-    assert lab.play(VERIFY, tmp_path, resilience_verify_within=0).rc != 0
+    assert lab.play(VERIFY, tmp_path, verify_within=0).rc != 0
     succeed(lab, tmp_path, RESPOND, VERIFY, "rejoin")
 
 
 def test_a_primary_that_has_left_the_far_region_is_not_promoted_there_again(patroni_lab: Lab, tmp_path: Path) -> None:
-    succeed(patroni_lab, tmp_path, "switchover", resilience_candidate="pg-b1")
+    succeed(patroni_lab, tmp_path, "switchover", candidate="pg-b1")
     succeed(patroni_lab, tmp_path, "failback")
     assert "nofailover: true" in patroni_lab.said("pg-b1", "cat /etc/patroni/config.yml")
