@@ -31,8 +31,9 @@
   vars:
     observers: "{{ (resilience_layout.observers + [resilience_layout.observer]) | unique }}"
     told: "{{ observers | map('extract', hostvars) | selectattr('detected', 'defined') | map(attribute='detected') }}"
-    # If one observer cannot reach a host, another observer may.
-    seen: "{{ told | selectattr('screen', 'defined') | sort(attribute='blind') | first | default({}) }}"
+    # If one observer cannot reach a host, another observer may. One on a new host cannot ask the members.
+    views: "{{ told | selectattr('screen', 'defined') | sort(attribute='blind') }}"
+    seen: "{{ (views | rejectattr('blind') | selectattr('members_seen') + views) | first | default({}) }}"
     detection: "{{ dict(seen) | dict2items | rejectattr('key', 'in', ['changed', 'failed', 'screen', 'msg', 'warnings']) | items2dict }}"
   tasks:
     - name: Write the detected problem to a file

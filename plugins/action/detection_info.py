@@ -183,6 +183,7 @@ def answer(
         "unexplained": list(ranked[0].unexplained) if ranked else [str(fact) for fact in seen.wrong],
         "unseen": list(seen.unseen),
         "blind": seen.blind,
+        "members_seen": seen.cluster_seen,
         "next_playbook": detection_rules.next_playbook(ranked, seen),
         "left_to_people": detection_rules.left_to_people(books, seen),
         **level.as_dict(),

@@ -164,6 +164,10 @@ unseen:
   returned: success
   type: list
   elements: str
+members_seen:
+  description: Whether the observer could query the members. One that is not set up cannot.
+  type: bool
+  returned: success
 blind:
   description: Whether no health agent, no member and no Prometheus answered.
   returned: success

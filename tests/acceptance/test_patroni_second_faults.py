@@ -59,6 +59,7 @@ def test_without_a_primary_a_person_names_the_leader(patroni_lab: Lab, tmp_path:
     refused = lab.play(RESPOND, tmp_path)
     assert refused.rc != 0 and "Nothing was changed." in refused.said, refused.said[-3000:]
     succeed(lab, tmp_path, RESPOND, candidate=leader, accept_loss="it was the last primary")
+    assert any("it was the last primary" in path.read_text(encoding="utf-8") for path in tmp_path.glob("*/report.json"))
     succeed(lab, tmp_path, VERIFY, "rejoin")
     assert lab.primaries == [leader]
 

@@ -26,7 +26,7 @@
     # A Patroni that has started without etcd opens no port, and knows no other member.
     - name: Check on which members Patroni answers
       fraiseql.resilience.shell_info:
-        cmd: timeout 5 bash -c ': </dev/tcp/{{ host.address }}/{{ host.settings.patroni_rest_port }}' && echo answers || true
+        cmd: timeout 5 bash -c 'true </dev/tcp/{{ host.address }}/{{ host.settings.patroni_rest_port }}' && echo answers || true
       vars:
         host: "{{ resilience_layout.hosts[item] }}"
       loop: "{{ cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | map(attribute='name') }}"
@@ -65,7 +65,7 @@
           {{ resilience_layout.members | difference(informed) | sort | join(', ') | default('no member', true) }}. With an empty etcd,
           Patroni could promote a member that lacks acknowledged commits
         next_step: >-
-          find the member that was primary last in Patroni's journals; if it is lost, take its synchronous standby. Commits that this member
+          choose the member with the newest data: the last primary, or else a standby of its region. Commits that this member
           lacks are lost. Run this command again with -e resilience_candidate=<member> -e resilience_accept_loss=<reason>
       vars:
         is_accepted: "{{ resilience_accept_loss | default('', true) | length > 0 }}"
@@ -165,7 +165,16 @@
         path: /etc/fraiseql-resilience/etcd.replaced
         state: absent
 
+    - name: Show how to go on
+      ansible.builtin.debug:
+        msg: "Next: if a member is stopped or a host is new, run the playbook rejoin, and then the playbook site."
+      register: result_lines
+      run_once: true
+
 - name: Check the runbook's result and sign its evidence
   ansible.builtin.import_playbook: ../end.yml
   vars:
     runbook: etcd_lost
+    left_untested: >-
+      {{ ['Whether %s has all acknowledged commits. Their loss was accepted: %s'
+          | format(resilience_candidate | default('the leader'), resilience_accept_loss)] if resilience_accept_loss | default('', true) else [] }}

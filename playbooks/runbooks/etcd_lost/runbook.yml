@@ -45,7 +45,17 @@ steps:
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_within: 0}}
     command:
       - {host: members, run: sudo -u postgres patronictl --config-file=/etc/patroni/config.yml list | grep Leader}
-    next: {success: steady, failure: hosts, unknown: hosts}
+    next: {success: complete, failure: hosts, unknown: hosts}
+  - id: complete
+    type: check
+    title: Is the rest of the cluster healthy, too?
+    text: If not, an earlier run may have stopped after it had started etcd.
+    phase: response
+    seconds: 120
+    task: {playbook: status, variables: {resilience_cluster: $CLUSTER, resilience_status_file: before.json}}
+    command:
+      - {host: members, run: sudo -u postgres patronictl --config-file=/etc/patroni/config.yml list | grep streaming}
+    next: {success: steady, failure: rejoin, unknown: rejoin}
   - id: hosts
     type: manual
     title: Bring all hosts of etcd back
@@ -62,6 +72,7 @@ steps:
     text: >-
       This also frees the space of an etcd that has reached its quota. A primary that runs stays the primary. If a member is missing, the
       other standbys are stopped until the step that rejoins them; without a primary, the run then asks which member is to lead.
+      Commits that this member lacks are lost, so it also asks for your consent.
     phase: recovery
     seconds: 900
     destructive: reversible

@@ -47,8 +47,8 @@
           - name: etcd_knows_the_cluster
             verdict: "{{ 'passed' if agreeing | length > 0 and agreeing == resilience_layout.etcd else 'failed' }}"
             reason: >-
-              of {{ resilience_layout.etcd | join(', ') }}, the primary's lock and each member that runs are known, without an alarm, to
-              {{ agreeing | join(', ') | default('no host', true) }}
+              {{ agreeing | length }} of {{ resilience_layout.etcd | length }} hosts of etcd have no alarm, and know the primary's lock and
+              each member that runs
           - name: patroni_has_one_leader
             verdict: "{{ cluster.verdict }}"
             reason: "{{ cluster.hazards | map(attribute='detail') | join('; ') | default(cluster.primary ~ ' is the leader', true) }}"

@@ -9,7 +9,10 @@
     observer: >-
       {{ ((looked | rejectattr('status_read.cluster.primary', 'none') + looked)
           | map(attribute='inventory_hostname') + observers) | first }}
-    stored: "{{ resilience_layout.backup_hosts | map('extract', hostvars) | map(attribute='status_read', default={}) }}"
+    # An observer that has not looked may be a new host, which knows no repository.
+    idle: "{{ observers | difference(looked | map(attribute='inventory_hostname')) }}"
+    storers: "{{ resilience_layout.backup_hosts | reject('in', idle) + resilience_layout.backup_hosts | select('in', idle) }}"
+    stored: "{{ storers | map('extract', hostvars) | map(attribute='status_read', default={}) }}"
   fraiseql.resilience.readiness_info:
     name: "{{ resilience_cluster }}"
     writes: "{{ hostvars[observer].status_read.writes | default(omit) }}"

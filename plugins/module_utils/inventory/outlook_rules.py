@@ -42,7 +42,9 @@ def connection(layout: Layout) -> str:
         return f"host={layout['virtual_address']} port={layout['entrances'][0]['port']}"
     hosts, ports = (",".join(str(one[key]) for one in layout["entrances"]) for key in ("address", "port"))
     finds_primary = not layout["gateways"] and len(layout["members"]) > 1
-    return f"host={hosts} port={ports}{' target_session_attrs=primary' * finds_primary}"
+    # Without a timeout, a client waits for minutes for a first host that is lost.
+    patience = " connect_timeout=2" * (len(layout["entrances"]) > 1)
+    return f"host={hosts} port={ports}{patience}{' target_session_attrs=primary' * finds_primary}"
 
 
 def _losses(layout: Layout) -> Iterator[Loss]:

@@ -16,6 +16,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.patron
 SWITCH: t.Final = "fraiseql_resilience_fast_failover"
 #: This key in etcd names the last fence, until the playbook rejoin removes it. Only one service can create it.
 FENCED: t.Final = "resilience-fenced"
+AWAITS_REJOIN: t.Final = "the playbook rejoin has not run since"
 #: A primary is gone if no host has heard its kernel for this many seconds.
 SILENT_SECONDS: t.Final = 2.0
 
@@ -28,7 +29,7 @@ def stand_down(keys: Keys) -> str:
     config, leader, last = keys.json("config"), keys.leader, keys.json(FENCED).get("member")
     reasons = {
         "resilience_fast_failover is off": not config.get(SWITCH),
-        f"it has acted on {last}, and the playbook rejoin has not run since": keys.revision(FENCED),
+        f"an observer has acted on {last}, and {AWAITS_REJOIN}": keys.revision(FENCED),
         "Patroni is paused": config.get("pause"),
         "a change of the configuration is on trial": TRIAL in config,
         "a switchover or a failover is requested": keys.json("failover"),

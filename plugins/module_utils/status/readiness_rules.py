@@ -26,6 +26,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict, worst
 from ansible_collections.fraiseql.resilience.plugins.module_utils.drill.plan_rules import OWN_HOSTS
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import client_write_rules
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fast_failover_rules import AWAITS_REJOIN
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.generations import place, serves
 
 SCHEMA = "fraiseql.resilience/status/1"
@@ -165,6 +166,7 @@ def judge(
         "warnings": [
             *commit_warnings(cluster, protection),
             *region_warnings(cluster),
+            *fence_warnings(cluster),
             *(forecast or {}).get("warnings_told", []),
         ],
         "objectives": dict(objectives),
@@ -241,6 +243,13 @@ def region_checks(cluster: Facts | None) -> t.Iterator[Check]:
         else:
             said = "no synchronous standby is in another region, so the loss of this region would lose commits"
             yield Check(name, Verdict.FAILED, said, MEMBERS)
+
+
+def fence_warnings(cluster: Facts | None) -> t.Iterator[dict[str, str]]:
+    """Patroni may have rejoined a fenced member by itself, and then nothing else asks for the playbook."""
+    if any(told and told["obstacle"].endswith(AWAITS_REJOIN) for told in (cluster or {}).get("fencers", {}).values()):
+        detail = "The fast failover has fenced a host, and fences no other one until you run the playbook rejoin"
+        yield {"code": "fast_failover_acted", "detail": detail}
 
 
 def region_warnings(cluster: Facts | None) -> t.Iterator[dict[str, str]]:

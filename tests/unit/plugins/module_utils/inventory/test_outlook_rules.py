@@ -33,6 +33,6 @@ def test_a_layout_is_told_its_limits(given: dict[str, t.Any], survives: str, fat
 
 
 def test_clients_list_all_gateways_or_ask_the_members_for_the_primary() -> None:
-    assert outlook_rules.connection(described(**ALONE | THREE)) == "host=x,y,z port=6432,6432,6432"
+    assert outlook_rules.connection(described(**ALONE | THREE)) == "host=x,y,z port=6432,6432,6432 connect_timeout=2"
     direct = outlook_rules.connection(described(**ALONE, members=["x", "y"]))
-    assert direct == "host=x,y port=5432,5432 target_session_attrs=primary"
+    assert direct == "host=x,y port=5432,5432 connect_timeout=2 target_session_attrs=primary"
