@@ -17,7 +17,11 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence import signature
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import fast_failover, witness
-from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fast_failover_rules import FENCED, SWITCH
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.fast_failover_rules import (
+    FENCED,
+    SWITCH,
+    stand_down,
+)
 from ansible_collections.fraiseql.resilience.plugins.module_utils.status.readiness_rules import fence_warnings
 
 CONFIG = {SWITCH: True, "synchronous_mode": True, "maximum_lag_on_failover": 100}
@@ -205,8 +209,8 @@ def test_an_agent_is_trusted_only_if_it_says_on_and_is_the_members_own(world: Wo
 
 def test_status_asks_for_rejoin_after_a_fence() -> None:
     def warnings(found: dict[str, Key]) -> list[dict[str, str]]:
-        obstacle = rules.stand_down(Keys({"config": Key(json.dumps({rules.SWITCH: True}), 1), **found}))
+        obstacle = stand_down(Keys({"config": Key(json.dumps({SWITCH: True}), 1), **found}))
         return list(fence_warnings({"fencers": {"observer": {"obstacle": obstacle}, "away": None}}))
 
     assert not warnings({})
-    assert "rejoin" in warnings({rules.FENCED: Key("{}", 2)})[0]["detail"]
+    assert "rejoin" in warnings({FENCED: Key("{}", 2)})[0]["detail"]
