@@ -18,3 +18,4 @@ minor_changes:
 bugfixes:
   - patroni - the start guard can log in to other members. It lacked the password file.
   - etcd - ``site`` refuses to begin an empty etcd beside a Patroni that runs, which then could not log in again.
+  - drill - with Patroni, wait until etcd is healthy on a host that was cut off. Before, ``status`` could fail just after the drill.

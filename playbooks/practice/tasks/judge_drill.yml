@@ -1,6 +1,22 @@
 ---
 # Included on the observer as the last task of a drill that may run outside a lab. Needs: what common/judge.yml needs, but drill_checks
 # and drill_not_tested instead of more_checks and not_tested.
+# After a partition, etcd may need longer than PostgreSQL to reach the other hosts. The last task judges the answers.
+- name: judge_drill | Wait until etcd is healthy on the hosts that were cut off
+  ansible.builtin.uri:
+    url: "https://{{ resilience_layout.hosts[item].place }}:{{ resilience_layout.hosts[item].settings.etcd_client_port }}/health"
+    ca_path: "{{ resilience_host.tls.ca }}"
+    client_cert: "{{ resilience_host.tls.cert }}"
+    client_key: "{{ resilience_host.tls.key }}"
+    timeout: 5
+    use_proxy: false
+  loop: "{{ drill_plan.victims | intersect(resilience_layout.etcd) if cluster.engine == 'patroni' and drill_plan.kind in ['cut', 'isolated'] else [] }}"
+  register: etcd_back
+  until: etcd_back.status == 200
+  retries: 100
+  delay: 2
+  failed_when: false
+
 - name: judge_drill | Find out whether a page was sent, and end the record of the drill
   when: not drill_plan.in_lab
   block:
@@ -40,6 +56,8 @@
       {{ {'checks': [], 'not_tested': []} if drill_plan.in_lab
          else prometheus_asked.results | default([]) | map(attribute='json.data.result')
               | fraiseql.resilience.drill_pages(hostvars[drill_plan.monitor].monitoring_receivers | default([]), incidents.open) }}
-    more_checks: "{{ drill_checks | default([]) + pages.checks }}"
+    without_etcd: "{{ etcd_back.results | default([]) | rejectattr('status', '==', 200) | map(attribute='item') }}"
+    etcd_missing: {name: etcd_is_back, verdict: failed, reason: "etcd is still not healthy on {{ without_etcd | join(', ') }}"}
+    more_checks: "{{ drill_checks | default([]) + pages.checks + ([etcd_missing] if without_etcd else []) }}"
     not_tested: "{{ drill_not_tested + drill_plan.not_tested + pages.not_tested }}"
     deadlines: "{{ drill_plan.deadlines }}"
