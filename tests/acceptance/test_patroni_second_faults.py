@@ -45,7 +45,7 @@ def test_an_outdated_member_never_leads_an_empty_etcd(patroni_lab: Lab, tmp_path
     refused = lab.play("site", tmp_path)
     assert refused.rc != 0 and "etcd_lost" in refused.said, refused.said[-3000:]
     succeed(lab, tmp_path, RESPOND, VERIFY, "rejoin")
-    assert lab.primaries == [leader]
+    assert lab.primaries() == [leader]
     assert {lab.value(member, "SELECT count(*) FROM late") for member in lab.members} == {"100"}
 
 
@@ -61,7 +61,7 @@ def test_without_a_primary_a_person_names_the_leader(patroni_lab: Lab, tmp_path:
     succeed(lab, tmp_path, RESPOND, candidate=leader, accept_loss="it was the last primary")
     assert any("it was the last primary" in path.read_text(encoding="utf-8") for path in tmp_path.glob("*/report.json"))
     succeed(lab, tmp_path, VERIFY, "rejoin")
-    assert lab.primaries == [leader]
+    assert lab.primaries() == [leader]
 
 
 def test_a_full_etcd_fails_the_check_and_is_freed(patroni_lab: Lab, tmp_path: Path) -> None:
