@@ -12,7 +12,7 @@ import histories
 import yaml
 from histories import Step
 
-LAB_DEFAULTS = Path(__file__).parents[2] / "roles/lab/defaults/main.yml"
+LAB_VARIABLES = Path(__file__).parents[2] / "roles/lab/vars/main.yml"
 #: Clients run on this host. In a small layout, it has no function.
 CLIENT = "observer"
 MEMBERS = ("pg-a1", "pg-a2", "pg-b1")
@@ -33,7 +33,7 @@ class Layout(t.NamedTuple):
 
     def lab_variables(self, engine: str) -> dict[str, t.Any]:
         if self.has_fast_failover(engine):
-            usual = yaml.safe_load(LAB_DEFAULTS.read_text(encoding="utf-8"))["lab_hosts"]
+            usual = yaml.safe_load(LAB_VARIABLES.read_text(encoding="utf-8"))["lab_hosts"]
             # A second service, which must not fence the same primary, or its successor.
             usual["store-b"]["groups"].append("observers")
             return {"lab_hosts": usual, "resilience_fast_failover": True}
