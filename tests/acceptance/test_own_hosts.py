@@ -12,6 +12,7 @@ import random
 import re
 import shlex
 import signal
+import subprocess
 import time
 import typing as t
 from pathlib import Path
@@ -113,10 +114,11 @@ def test_a_small_layout_is_drilled_although_its_members_have_every_function(buil
             drilled(site, scenario)
 
 
-def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT) -> None:
+def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT) -> bool:
     """Kill all processes of the playbook at once, as the death of the control node does.
 
     :param after: seconds since the playbook began to inject the fault.
+    :return: False if the drill had ended before.
     """
     log = site.home / "commands.log"
     start = log.stat().st_size
@@ -124,13 +126,14 @@ def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT)
         ready = b"Inject a fault that the host ends by itself"
         assert eventually(lambda: ready in log.read_bytes()[start:] or process.poll() is not None, seconds=600)
         assert process.poll() is None, log.read_bytes()[start:].decode()[-3000:]
-        with contextlib.suppress(psutil.TimeoutExpired, psutil.NoSuchProcess):
-            psutil.Process(process.pid).wait(after)
-        with contextlib.suppress(psutil.NoSuchProcess):
-            os.kill(process.pid, signal.SIGSTOP)
-            for one in [*psutil.Process(process.pid).children(recursive=True), process]:
-                with contextlib.suppress(psutil.NoSuchProcess):
-                    one.kill()
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            process.wait(after)
+            return False
+        os.kill(process.pid, signal.SIGSTOP)
+        for one in [*psutil.Process(process.pid).children(recursive=True), process]:
+            with contextlib.suppress(psutil.NoSuchProcess):
+                one.kill()
+    return True
 
 
 def faults_left(site: SmallSite) -> list[str]:
@@ -179,7 +182,9 @@ def test_every_fault_ends_by_itself_when_the_playbook_is_killed(built: Path, rec
         check_abort(site)
         for number in range(KILLS):
             scenario, after = SCENARIOS[1:][number % 7], chance.uniform(0, LIMIT)
-            kill_drill(site, scenario, after)
+            while not kill_drill(site, scenario, after):
+                repair(site)
+                after = chance.uniform(0, after)
             deadline = time.monotonic() + LIMIT + 5
             hits += bool(faults_left(site))
             if not eventually(lambda: not faults_left(site), seconds=deadline - time.monotonic()):
