@@ -17,6 +17,7 @@
   loop: "{{ [] if __etcd_has_majority else resilience_layout.members }}"
   delegate_to: "{{ item }}"
   ignore_unreachable: true
+  any_errors_fatal: false
   register: __etcd_clients
   run_once: true
 

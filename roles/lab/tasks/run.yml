@@ -40,12 +40,12 @@
 
 - name: run | Let the observers switch the lab's hosts off
   ansible.builtin.command:
-    argv: "{{ [role_path ~ '/files/fence_lab', '--serve', lab_path] + observers }}"
+    argv: "{{ [role_path ~ '/files/fence_lab', '--serve', lab_path] + lab_observers }}"
   vars:
-    observers: "{{ lab_hosts | dict2items | selectattr('value.groups', 'contains', 'observers') | map(attribute='key') }}"
+    lab_observers: "{{ lab_hosts | dict2items | selectattr('value.groups', 'contains', 'observers') | map(attribute='key') }}"
   become: "{{ lab_become }}"
   changed_when: false
-  when: not ansible_check_mode and resilience_fast_failover | default(false) | bool and observers | length > 0
+  when: not ansible_check_mode and resilience_fast_failover | default(false) | bool and lab_observers | length > 0
 
 # SSH would first try an old connection to the replaced host.
 - name: run | Close SSH connections to replaced hosts
