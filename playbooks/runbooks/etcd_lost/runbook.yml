@@ -26,7 +26,7 @@ objectives: {rto_seconds: 3600, rpo_seconds: 0}
 phases:
   response:
     seconds: 300
-    communication: Say in the incident's channel who leads, and that nobody may restart a member or its Patroni.
+    communication: Say in the incident's channel who leads. Warn that the primary stops if a member or its Patroni is restarted.
   recovery:
     seconds: 3000
     communication: Say when etcd has a majority again.

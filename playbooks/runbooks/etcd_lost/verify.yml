@@ -23,7 +23,7 @@
           export ETCDCTL_CACERT={{ host.tls.ca | quote }} ETCDCTL_CERT={{ host.tls.cert | quote }} ETCDCTL_KEY={{ host.tls.key | quote }}
           export ETCDCTL_ENDPOINTS=https://{{ host.place }}:{{ host.settings.etcd_client_port }}
           # With an alarm, etcd still answers, but takes no change.
-          test -z "$(etcdctl alarm list)" || exit 0
+          if ! alarms=$(etcdctl alarm list) || [ -n "$alarms" ]; then exit 0; fi
           etcdctl get --print-value-only {{ prefix }}/leader | sed 's/^/leader=/'
           etcdctl get --keys-only --prefix {{ prefix }}/members/ | sed 's|.*/||'
           true
