@@ -271,6 +271,15 @@
         restored_type: "{{ hostvars[resilience_layout.observer].restore.type }}"
         __postgresql_primary_now: "{{ inventory_hostname }}"
 
+# Until then, commits wait for the synchronous standby that Patroni had chosen.
+- name: Let Patroni manage the restored member again
+  hosts: "{{ hostvars.localhost.restoring.under_patroni | default([]) }}"
+  gather_facts: true
+  gather_subset: ["!all", "!min", distribution]
+  tasks:
+    - name: Start Patroni on the restored member
+      ansible.builtin.include_tasks: tasks/engine_patroni/start_restored.yml
+
 # The segment in which the new timeline begins also exists on the old timeline. A standby that finds only the old copy would replay too
 # far.
 - name: Wait until every repository has the new timeline
@@ -282,14 +291,6 @@
         stanza: "{{ resilience_layout.stanza }}"
         state: checked
       delegate_to: "{{ restore.member }}"
-
-- name: Let Patroni manage the restored member again
-  hosts: "{{ hostvars.localhost.restoring.under_patroni | default([]) }}"
-  gather_facts: true
-  gather_subset: ["!all", "!min", distribution]
-  tasks:
-    - name: Start Patroni on the restored member
-      ansible.builtin.include_tasks: tasks/engine_patroni/start_restored.yml
 
 - name: Build the other members from the repository
   hosts: "{{ hostvars.localhost.restoring.others | default([]) }}"
