@@ -48,8 +48,11 @@ class Fencers:
         self._on_each(f"systemctl stop {UNIT}")
 
     def fences(self, since: float) -> list[Fence]:
+        """:raises ConnectionError: an observer does not answer, so its fences are unknown."""
         found = []
-        for lines in self._on_each(f"cat {TIMELINES} | grep '}}$' || true"):
+        for host, lines in self._on_each(f"cat {TIMELINES} | grep '}}$' || true").items():
+            if lines is None:
+                raise ConnectionError(f"the fences of {host} cannot be read")
             for event in map(json.loads, lines.splitlines()):
                 if event["kind"] == "claimed":
                     claim = Fence(event["member"], datetime.fromisoformat(event["utc"]).timestamp())
@@ -57,5 +60,5 @@ class Fencers:
                     found.append(claim)
         return found
 
-    def _on_each(self, script: str) -> list[str]:
-        return [self._machines.said(host, script, seconds=10, user="root") or "" for host in self._observers]
+    def _on_each(self, script: str) -> dict[str, str | None]:
+        return {host: self._machines.said(host, script, seconds=30, user="root") for host in self._observers}

@@ -326,7 +326,10 @@ class Round:
         return self._found + unhealthy + self._judged_by_the_primary(HEALTHY_SECONDS)
 
     def _judged_fences(self, since: float) -> list[Finding]:
-        fences = self._fencers.fences(since)
+        try:
+            fences = self._fencers.fences(since)
+        except ConnectionError as error:
+            return [Finding("unknown fences", str(error))]
         for one in fences:
             self.note(f"the fast failover had fenced {one.member} in second {one.decided - since:.0f}")
         return list(judge.of_fences(self._soak.tellers.transfers(), fences, self._hidden))
