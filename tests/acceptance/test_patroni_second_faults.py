@@ -5,13 +5,17 @@
 
 from __future__ import annotations
 
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from lab_hosts import Lab, eventually
+from machines import Machines
+from on_call import OnCall
 
 RESPOND, VERIFY = "runbooks.etcd_lost.respond", "runbooks.etcd_lost.verify"
 LOSE = "systemctl kill --signal=KILL etcd; systemctl stop etcd; rm -r /var/lib/etcd/lab"
 KILL_PATRONI = "systemctl kill --kill-who=main --signal=KILL patroni; systemctl stop patroni"
+MARK = "/etc/fraiseql-resilience/etcd.replaced"
 TLS = "/etc/fraiseql-resilience/tls"
 FULL = rf"""
 export ETCDCTL_USER="root:$(cat /etc/fraiseql-resilience/etcd.password)" ETCDCTL_ENDPOINTS=https://observer:2379
@@ -56,11 +60,31 @@ def test_without_a_primary_a_person_names_the_leader(patroni_lab: Lab, tmp_path:
     for member in lab.members:
         lab.said(member, "systemctl stop patroni")
 
+    assert "resilience_runbook=etcd_lost" in lab.play("detect", tmp_path).said
     refused = lab.play(RESPOND, tmp_path)
     assert refused.rc != 0 and "Nothing was changed." in refused.said, refused.said[-3000:]
     succeed(lab, tmp_path, RESPOND, candidate=leader, accept_loss="it was the last primary")
     assert any("it was the last primary" in path.read_text(encoding="utf-8") for path in tmp_path.glob("*/report.json"))
     succeed(lab, tmp_path, VERIFY, "rejoin")
+    assert lab.primaries() == [leader]
+
+
+@pytest.mark.parametrize(
+    "until", [f"test -e {MARK}", f"test -e {MARK} -a -e /var/lib/etcd/lab/member/wal"], ids=["stopped", "begun"]
+)
+def test_only_the_runbook_continues_its_killed_run(patroni_lab: Lab, tmp_path: Path, until: str) -> None:
+    lab, leader = patroni_lab, patroni_lab.primary
+    for host in ("repo-a", "store-b"):
+        lab.said(host, LOSE)
+    on_call = OnCall(Machines(lab), tmp_path, print)
+    with ThreadPoolExecutor() as pool:
+        pool.submit(on_call.run, on_call.command(RESPOND))
+        lab.said("repo-a", "timeout 600 sh -c %s", f"until {until}; do sleep 0.1; done")
+        on_call.cancel()
+
+    refused = lab.play("site", tmp_path)
+    assert refused.rc != 0 and "etcd_lost did not end" in refused.said, refused.said[-3000:]
+    succeed(lab, tmp_path, RESPOND, VERIFY, "rejoin")
     assert lab.primaries() == [leader]
 
 

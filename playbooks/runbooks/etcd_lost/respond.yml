@@ -40,37 +40,9 @@
   any_errors_fatal: true
   max_fail_percentage: 0
   vars:
-    seen: "{{ hostvars[resilience_layout.observer].cluster }}"
-    data: "/var/lib/etcd/{{ resilience_cluster }}"
-    with_data: >-
-      {{ ansible_play_hosts | map('extract', hostvars) | selectattr('etcd_data.stat.exists') | map(attribute='inventory_hostname') }}
-    anew: "{{ 2 * with_data | length <= resilience_layout.etcd | length }}"
-    # An empty etcd does not say which member has all commits, and the first Patroni that finds no better member takes the lock. That is
-    # safe only if all of them know each other. Otherwise, Patroni runs on the leader alone.
-    informed: "{{ hostvars[resilience_layout.observer].patronis.results | selectattr('stdout') | map(attribute='item') }}"
-    in_touch: "{{ informed is superset(resilience_layout.members) and 'two_primaries' not in seen.hazards | map(attribute='code') }}"
-    leader: "{{ seen.primary or resilience_candidate | default('', true) }}"
-    others: "{{ seen.members | selectattr('ssh_answers') | map(attribute='name') | reject('==', leader) }}"
+    observed: "{{ hostvars[resilience_layout.observer] }}"
+    data: "{{ ('/var/lib/etcd/' ~ resilience_cluster) | quote }}"
   tasks:
-    - name: Check whether the host has the data of etcd
-      ansible.builtin.stat:
-        path: "{{ data }}/member/wal"
-      register: etcd_data
-
-    - name: Check that an empty etcd cannot cost acknowledged commits
-      fraiseql.resilience.require:
-        that: not anew or in_touch or seen.primary is not none or (leader in resilience_layout.members and is_accepted)
-        message: >-
-          The cluster does not have one primary, and Patroni or PostgreSQL does not answer on
-          {{ resilience_layout.members | difference(informed) | sort | join(', ') | default('no member', true) }}. With an empty etcd,
-          Patroni could promote a member that lacks acknowledged commits
-        next_step: >-
-          choose the member with the newest data: the last primary, or else a standby of its region. Commits that this member
-          lacks are lost. Run this command again with -e resilience_candidate=<member> -e resilience_accept_loss=<reason>
-      vars:
-        is_accepted: "{{ resilience_accept_loss | default('', true) | length > 0 }}"
-      run_once: true
-
     - name: Check that --limit leaves out no host of etcd
       fraiseql.resilience.require:
         that: resilience_layout.etcd is subset(ansible_play_hosts)
@@ -79,12 +51,33 @@
         kind: input
       run_once: true
 
+    - name: Check whether the host has the data of etcd
+      fraiseql.resilience.shell_info:
+        cmd: test ! -e {{ data }}/member/wal || echo data; test ! -e /etc/fraiseql-resilience/etcd.replaced || echo replaced
+      register: etcd_found
+
+    - name: Plan the start of etcd
+      ansible.builtin.set_fact:
+        etcd_start: >-
+          {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['etcd_found', 'stdout_lines'])))
+             | fraiseql.resilience.etcd_plan(members=resilience_layout.members, cluster=observed.cluster, informed=informed, chosen=chosen) }}
+      vars:
+        informed: "{{ observed.patronis.results | selectattr('stdout') | map(attribute='item') }}"
+        chosen: "{{ resilience_candidate | default('', true) if resilience_accept_loss | default('', true) else '' }}"
+      run_once: true
+
+    - name: Check that an empty etcd cannot cost acknowledged commits
+      fraiseql.resilience.require:
+        that: not etcd_start.is_refused
+        message: "{{ etcd_start.said }}"
+        next_step: >-
+          choose the member with the newest data: the last primary, or else a standby of its region. Commits that this member
+          lacks are lost. Run this command again with -e resilience_candidate=<member> -e resilience_accept_loss=<reason>
+      run_once: true
+
     - name: Show what would happen to etcd
       ansible.builtin.debug:
-        msg: >-
-          The data of etcd are on {{ with_data | join(', ') | default('no host', true) }}.
-          {{ 'An empty etcd would begin, and Patroni would fill it.' if anew else 'etcd would start with them.' }}
-          {{ 'Until the playbook rejoin, only %s would run.' | format(leader) if anew and not in_touch else '' }}
+        msg: "Without --check: {{ etcd_start.said }}"
       register: result_lines
       run_once: true
       when: ansible_check_mode
@@ -103,46 +96,43 @@
         cmd: "! systemctl cat {{ unit }} >/dev/null 2>&1 || systemctl stop {{ unit }}"
       vars:
         unit: "{{ resilience_layout.hosts[item].settings.resilience_patroni_unit | quote }}"
-      loop: "{{ others if anew and not in_touch else [] }}"
+      loop: "{{ etcd_start.stopped }}"
       delegate_to: "{{ item }}"
       changed_when: true
       run_once: true
 
-    # The mark lets the role begin an empty etcd. It stays until Patroni uses that, so a killed run can be continued.
+    # The mark stays until Patroni uses the empty etcd. After a killed run, it makes site refuse, and this runbook begin again.
     - name: Stop etcd, and put what is left of its data aside
       ansible.builtin.shell:
         cmd: |
           set -euo pipefail
+          install -D --mode=0644 /dev/null /etc/fraiseql-resilience/etcd.replaced
           # A clean stop answers Patroni's open request with an error, after which Patroni stops the primary.
           systemctl kill --signal=KILL etcd.service 2>/dev/null || true
           if systemctl cat etcd.service >/dev/null 2>&1; then systemctl stop etcd.service; fi
-          if [ -e {{ data | quote }} ]; then mv --no-target-directory {{ data | quote }} {{ data | quote }}.kept-"$(date --utc +%Y%m%dT%H%M%SZ)"; fi
-          install -D --mode=0644 /dev/null /etc/fraiseql-resilience/etcd.replaced
+          if [ -e {{ data }} ]; then mv --no-target-directory {{ data }} {{ data }}.kept-"$(date --utc +%Y%m%dT%H%M%SZ)"; fi
         executable: /bin/bash
       changed_when: true
-      when: anew
+      when: etcd_start.anew
 
     - name: Free the space of an etcd that has reached its quota
       ansible.builtin.include_role:
         name: fraiseql.resilience.etcd
         tasks_from: space.yml
-      when: not anew and etcd_data.stat.exists
+      when: not etcd_start.anew and 'data' in etcd_found.stdout_lines
 
     - name: Set up etcd and its logins
       ansible.builtin.include_role:
         name: fraiseql.resilience.etcd
         tasks_from: "{{ step }}"
+      vars:
+        __etcd_begins_anew: "{{ etcd_start.anew }}"
       loop: [main.yml, login.yml]
       loop_control:
         loop_var: step
 
-    - name: Check whether etcd was replaced
-      ansible.builtin.stat:
-        path: /etc/fraiseql-resilience/etcd.replaced
-      register: etcd_replaced
-
     # An empty etcd never answers a token of the old one, and Patroni keeps its token until it ends. If it is killed, systemd starts it
-    # again, and PostgreSQL goes on. The primary comes first, because it stops if it has neither etcd nor the answer of each member.
+    # again, and PostgreSQL goes on.
     - name: Let Patroni log in again, without a restart of PostgreSQL
       ansible.builtin.shell:
         cmd: |
@@ -154,11 +144,10 @@
       vars:
         host: "{{ resilience_layout.hosts[item] }}"
         unit: "{{ host.settings.resilience_patroni_unit | quote }}"
-      loop: "{{ [leader] | select + others | select('in', informed if in_touch or not anew else []) }}"
+      loop: "{{ etcd_start.restarted }}"
       delegate_to: "{{ item }}"
       changed_when: true
       run_once: true
-      when: ansible_play_hosts | map('extract', hostvars, 'etcd_replaced') | selectattr('stat.exists') | length > 0
 
     - name: Remove the mark that etcd was replaced
       ansible.builtin.file:
@@ -167,7 +156,7 @@
 
     - name: Show how to go on
       ansible.builtin.debug:
-        msg: "Next: if a member is stopped or a host is new, run the playbook rejoin, and then the playbook site."
+        msg: "{{ etcd_start.said }} Next: if a member is stopped or a host is new, run the playbook rejoin, and then the playbook site."
       register: result_lines
       run_once: true
 

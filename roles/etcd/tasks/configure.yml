@@ -21,14 +21,17 @@
   register: __etcd_clients
   run_once: true
 
-# An empty etcd in the place of a used one needs the precautions of the runbook, which leaves the mark "replaced".
+# An empty etcd in the place of a used one needs the precautions of the runbook. If that was killed, it has left the mark "replaced".
 - name: configure | Check that most hosts of etcd still have its data
   fraiseql.resilience.require:
-    that: __etcd_has_majority or 'replaced' in __etcd_there.stdout_lines or not __etcd_was_used
-    message: Most hosts of etcd have lost its data, so Patroni cannot fail over
+    that: __etcd_begins_anew | default(false) or (not __etcd_is_half_replaced and (__etcd_has_majority or not __etcd_was_used))
+    message: >-
+      {{ 'The runbook etcd_lost did not end' if __etcd_is_half_replaced else 'Most hosts of etcd have lost its data' }}, so Patroni cannot
+      fail over
     next_playbook: runbook
     next_variables: {resilience_runbook: etcd_lost}
   vars:
+    __etcd_is_half_replaced: "{{ 'replaced' in __etcd_states | flatten }}"
     __etcd_was_used: "{{ 'used' in __etcd_states | flatten or 'active' in __etcd_clients.results | default([]) | map(attribute='stdout', default='') }}"
 
 # With the name of an earlier etcd, Patroni would take the new one for an outdated host, and never use it.
