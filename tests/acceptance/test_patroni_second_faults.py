@@ -8,6 +8,7 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import pytest
 from lab_hosts import Lab, eventually
 from machines import Machines
 from on_call import OnCall
