@@ -13,6 +13,7 @@ from __future__ import annotations
 import io
 import json
 import sys
+import textwrap
 import typing as t
 from pathlib import Path
 
@@ -34,8 +35,9 @@ PAGE = """\
 
 <!-- Written by `make bench` from benchmarks.json; edit the source instead. -->
 
-Measured on a machine with {cores} cores and {memory_gib} GiB (kernel {kernel}) that ran all hosts of the lab and
-nothing else. The table shows medians; [benchmarks.json](benchmarks.json) has every sample. The median of a time or a
+Measured on a machine with {cores} cores and {memory_gib} GiB (kernel {kernel}) that ran all hosts of the lab. If a
+figure's command has `BUSY=1`, other work ran beside it.
+The table shows medians; [benchmarks.json](benchmarks.json) has every sample. The median of a time or a
 percentage must reach its limit. Counts of losses and failures must reach it in every round. The references ran in the
 same lab: Patroni from Debian's package with its defaults, and pgBackRest by hand. [How a recovery is
 measured](measuring.md).
@@ -98,14 +100,14 @@ def picture(rows: t.Sequence[Row]) -> str:
                 axes.plot([row["reach"]] * 2, [place - 0.34, place + 0.34], color=REACH, linewidth=2)
         axes.set_xscale("log")
         axes.xaxis.set_major_formatter(lambda value, _position: f"{value:g} s")
-        axes.set_yticks(range(len(shown)), [row["what"].replace(": ", ":\n", 1) for row in shown])
+        axes.set_yticks(range(len(shown)), [textwrap.fill(row["what"], 48) for row in shown])
         axes.set_ylim(-0.6, len(shown) - 0.4)
         axes.grid(axis="x", color="#d8dce2", linewidth=0.6)
         for side in ("top", "right", "left"):
             axes.spines[side].set_visible(False)
         axes.tick_params(axis="y", length=0)
         figure.legend(handles=legend(), loc="upper right", ncols=3, frameon=False)
-        figure.tight_layout(rect=(0, 0, 1, 0.94))
+        figure.tight_layout(rect=(0, 0, 1, 1 - 0.4 / figure.get_figheight()))
         written = io.StringIO()
         figure.savefig(written, format="svg", metadata={"Date": None, "Creator": None})
         pyplot.close(figure)

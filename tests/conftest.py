@@ -24,8 +24,9 @@ def pytest_configure(config: pytest.Config) -> None:
     """`make acceptance` names the file for its verdicts. Workers report to the main process, which alone writes."""
     if (path := os.environ.get("RESILIENCE_VERDICTS")) and not hasattr(config, "workerinput"):
         import verdicts
+        from saved_lab import fingerprint
 
-        config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP)))
+        config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP), fingerprint(TOP, {})))
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -1,7 +1,10 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the verdict of each acceptance test to a file as soon as the test ends. Rows of other tests stay."""
+"""Write the verdict of each acceptance test to a file as soon as the test ends.
+
+A row names the tested commit, and the hash of the product's files. It replaces an earlier pass, but never a failure.
+"""
 
 from __future__ import annotations
 
@@ -22,15 +25,15 @@ Row = dict[str, t.Any]
 class Verdicts:
     """A pytest plugin that records verdicts."""
 
-    def __init__(self, path: Path, commit: str) -> None:
+    def __init__(self, path: Path, commit: str, product: str) -> None:
         self.path = path
-        self.commit = commit
+        self.tested = {"commit": commit, "product": product}
         self.reports: dict[str, list[pytest.TestReport]] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self.reports.setdefault(report.nodeid, []).append(report)
         if report.when == "teardown":
-            kept = [row for row in read(self.path) if row["test"] != report.nodeid]
+            kept = [row for row in history(self.path) if row["test"] != report.nodeid or row["verdict"] == "failed"]
             write(self.path, [*kept, self.row(report.nodeid)])
 
     def row(self, test: str) -> Row:
@@ -42,7 +45,7 @@ class Verdicts:
             "test": test,
             "verdict": "failed" if "failed" in outcomes else "unknown" if "skipped" in outcomes else "passed",
             "seconds": round(sum(report.duration for report in reports if report.when == "call")),
-            "commit": self.commit,
+            **self.tested,
             "date": datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ"),
             **recorded,
         }
@@ -59,6 +62,12 @@ def commit(top: Path) -> str:
 
 
 def read(path: Path) -> list[Row]:
+    """The newest row of each test."""
+    return list({row["test"]: row for row in history(path)}.values())
+
+
+def history(path: Path) -> list[Row]:
+    """All rows. Those of one test are in the order of their runs."""
     return t.cast("list[Row]", json.loads(path.read_text(encoding="utf-8"))["results"]) if path.exists() else []
 
 

@@ -4,7 +4,8 @@
 """Turn samples into rows of docs/benchmarks.json. Pure, except for reading and writing this file.
 
 A row: ``id, what, unit, n, median, p95, max, samples, reach, reached, reference {name, median, n, samples} or null,
-least, measured_at, command``. ``reach`` is the limit for the median: a number, or a formula of the reference's median.
+least, measured_at, command, product``. ``product`` is the hash of the product's files, if the run has recorded it.
+``reach`` is the limit for the median: a number, or a formula of the reference's median.
 If ``least`` is true, it is the minimum for each sample.
 """
 
@@ -352,6 +353,7 @@ def updated(
     machine: t.Mapping[str, t.Any],
     measured_at: str,
     command: str,
+    product: str | None = None,
 ) -> dict[str, t.Any]:
     """Return the file's content with the new samples. If only the reference was measured, other samples stay."""
     rows = {one["id"]: one for one in known.get("results", [])}
@@ -359,9 +361,9 @@ def updated(
         before = rows.get(figure.id)
         if figure.id in ours:
             compared = reference.get(figure.id) or _known_reference(before)
-            rows[figure.id] = row(figure, ours[figure.id], compared, measured_at, command)
+            rows[figure.id] = row(figure, ours[figure.id], compared, measured_at, command) | {"product": product}
         elif figure.id in reference and before:
-            rows[figure.id] = row(
+            rows[figure.id] = before | row(
                 figure, before["samples"], reference[figure.id], before["measured_at"], before["command"]
             )
     ordered = [rows[figure.id] for figure in FIGURES if figure.id in rows]
@@ -375,10 +377,10 @@ def _known_reference(before: t.Mapping[str, t.Any] | None) -> t.Sequence[float]:
     return samples
 
 
-def keep(ours: Series, reference: Series, command: str, remark: str = "") -> None:
+def keep(ours: Series, reference: Series, command: str, remark: str = "", product: str | None = None) -> None:
     """Write the new samples to the file. ``remark``: a text for each of these figures."""
     now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
-    content = updated(read(FILE), ours, reference, machine(), now, command)
+    content = updated(read(FILE), ours, reference, machine(), now, command, product)
     if remark:
         content["remarks"] |= dict.fromkeys(ours, remark)
     write(FILE, content)

@@ -65,6 +65,7 @@ import verify_standard
 import window
 from lab_hosts import Lab
 from rounds import TOP, Bench, Samples
+from saved_lab import fingerprint
 
 #: Other work on the machine would change the figures. So a measurement starts only below this load average of one
 #: minute.
@@ -217,9 +218,10 @@ def main() -> int:
             await_quiet()
         count = given.rounds or MEASUREMENTS[name].rounds
         say(f"{name}: {count} rounds, logs in {folder.relative_to(TOP)}")
+        product = fingerprint(TOP, {})
         ours, reference = measured(MEASUREMENTS[name], bench, count)
         asked = f"make bench ONLY={name}" + (f" ROUNDS={given.rounds}" if given.rounds else "")
-        results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""))
+        results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""), product=product)
     return 0
 
 

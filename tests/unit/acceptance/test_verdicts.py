@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The file of acceptance verdicts: each test has one row, and no failure becomes `passed`."""
+"""The file of acceptance verdicts: no failure becomes `passed`, or is forgotten."""
 
 from __future__ import annotations
 
@@ -43,13 +43,13 @@ def ended(plugin: verdicts.Verdicts, test: str, *outcomes: str, **recorded: str)
     ],
 )
 def test_verdict(tmp_path: Path, outcomes: tuple[str, ...], verdict: str) -> None:
-    ended(verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4"), DRILL, *outcomes)
+    ended(verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", "hash"), DRILL, *outcomes)
     [row] = verdicts.read(tmp_path / "verdicts.json")
     assert (row["test"], row["verdict"], row["seconds"], row["commit"]) == (DRILL, verdict, 90, "1a2b3c4")
 
 
 def test_followed_advice_is_recorded(tmp_path: Path) -> None:
-    plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4")
+    plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", "hash")
     ended(plugin, DRILL, "passed", "passed", "passed", advice="restore.yml:1\nrejoin.yml:2")
     [row] = verdicts.read(tmp_path / "verdicts.json")
     assert row["advice"] == ["restore.yml:1", "rejoin.yml:2"]
@@ -58,9 +58,17 @@ def test_followed_advice_is_recorded(tmp_path: Path) -> None:
 def test_a_second_run_replaces_only_its_own_rows(tmp_path: Path) -> None:
     for commit, tests in (("first", ["one", "two"]), ("second", ["two"])):
         for test in tests:
-            ended(verdicts.Verdicts(tmp_path / "verdicts.json", commit), test, "passed", "passed", "passed")
+            ended(verdicts.Verdicts(tmp_path / "verdicts.json", commit, "hash"), test, "passed", "passed", "passed")
     rows = verdicts.read(tmp_path / "verdicts.json")
     assert [(row["test"], row["commit"]) for row in rows] == [("one", "first"), ("two", "second")]
+
+
+def test_a_failure_stays_on_record_after_a_later_pass(tmp_path: Path) -> None:
+    path = tmp_path / "verdicts.json"
+    for product, outcome in (("a", "passed"), ("b", "failed"), ("c", "passed"), ("d", "passed")):
+        ended(verdicts.Verdicts(path, "1a2b3c4", product), DRILL, "passed", outcome, "passed")
+    assert [(row["product"], row["verdict"]) for row in verdicts.history(path)] == [("b", "failed"), ("d", "passed")]
+    assert [row["product"] for row in verdicts.read(path)] == ["d"]
 
 
 @pytest.mark.parametrize(("changed", "dirty"), [(verdicts.PLACE, False), ("site.yml", True)])
