@@ -205,7 +205,9 @@ def in_etcd(member: dict[str, t.Any], given: dict[str, t.Any], check_mode: bool)
 
 
 def demand_curable(member: dict[str, t.Any], known: list[dict[str, t.Any]]) -> None:
-    """:raises RefusedError: the member's log shows a cause that new data would not remove, or WAL that only it has."""
+    """:raises RefusedError: it leads, or its log shows a cause that new data would not remove, or WAL of its own."""
+    if any(one["role"] == "leader" and one["name"] == member["name"] for one in known):
+        raise RefusedError(f"{member['name']} is Patroni's leader, so it is not rebuilt", next_playbook="detect")
     # Without a logging collector, PostgreSQL writes into Patroni's journal. A standby tries again every five seconds.
     journal = ["journalctl", f"--unit={member['unit']}", "--since=-1min", "--output=cat"]
     collected = ServerLog.of(member, run).tail().splitlines()[-RECENT_LINES:]

@@ -174,6 +174,11 @@ def test_a_standby_with_other_wal_of_the_leaders_timeline_is_not_rebuilt(
         patroni.demand_curable(patroni.armed.member(given["descriptor"]), known)
 
 
+def test_the_leader_is_not_rebuilt() -> None:
+    with pytest.raises(RefusedError, match="leader"):
+        patroni.demand_curable({"name": "pg-a1"}, [{"name": "pg-a1", "role": "leader"}])
+
+
 def test_patronictl_gets_the_candidate(
     given: dict[str, t.Any], rest: t.Callable[..., Rest], monkeypatch: pytest.MonkeyPatch
 ) -> None:
