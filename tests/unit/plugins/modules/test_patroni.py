@@ -23,7 +23,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors im
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import armed, server_log
 from ansible_collections.fraiseql.resilience.plugins.modules import patroni
 
-LED = {"members": [{"name": "pg-a1", "role": "leader", "state": "running"}]}
+LED = {"members": [{"name": "pg-a2", "role": "leader", "state": "running"}]}
 
 
 class Rest:
