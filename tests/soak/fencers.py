@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import shlex
+import typing as t
 from datetime import datetime
 
 from judge import Fence
@@ -24,6 +25,23 @@ while count() == before:
     time.sleep(0.005)
 os.kill(pid or os.getpid(), 9)
 """
+
+
+class Event(t.NamedTuple):
+    observer: str
+    time: float
+    kind: str
+    member: str | None
+
+
+def fences(events: t.Iterable[Event]) -> t.Iterator[Fence]:
+    """The claims that led to a fence."""
+    claims: dict[str, Fence] = {}
+    for one in events:
+        if one.kind == "claimed":
+            claims[one.observer] = Fence(str(one.member), one.time)
+        elif one.kind == "fenced" and one.observer in claims:
+            yield claims[one.observer]
 
 
 class Fencers:
@@ -47,18 +65,20 @@ class Fencers:
         self.free_agent()
         self._on_each(f"systemctl stop {UNIT}")
 
-    def fences(self, since: float) -> list[Fence]:
-        """:raises ConnectionError: an observer does not answer, so its fences are unknown."""
+    def events(self, since: float) -> list[Event]:
+        """What each service has recorded, in its order.
+
+        :raises ConnectionError: an observer does not answer, so its fences are unknown.
+        """
         found = []
         for host, lines in self._on_each(f"cat {TIMELINES} | grep '}}$' || true").items():
             if lines is None:
                 raise ConnectionError(f"the fences of {host} cannot be read")
-            for event in map(json.loads, lines.splitlines()):
-                if event["kind"] == "claimed":
-                    claim = Fence(event["member"], datetime.fromisoformat(event["utc"]).timestamp())
-                elif event["kind"] == "fenced" and claim.decided > since:
-                    found.append(claim)
-        return found
+            found += [
+                Event(host, datetime.fromisoformat(one["utc"]).timestamp(), one["kind"], one.get("member"))
+                for one in map(json.loads, lines.splitlines())
+            ]
+        return [one for one in found if one.time > since]
 
     def _on_each(self, script: str) -> dict[str, str | None]:
         return {host: self._machines.said(host, script, seconds=30, user="root") for host in self._observers}

@@ -18,7 +18,7 @@ import clients
 import histories
 import judge
 from changes import Changes
-from fencers import Fencers
+from fencers import Fencers, fences
 from histories import Step
 from judge import Finding, Reading
 from lab_hosts import eventually
@@ -327,12 +327,12 @@ class Round:
 
     def _judged_fences(self, since: float) -> list[Finding]:
         try:
-            fences = self._fencers.fences(since)
+            events = self._fencers.events(since)
         except ConnectionError as error:
             return [Finding("unknown fences", str(error))]
-        for one in fences:
-            self.note(f"the fast failover had fenced {one.member} in second {one.decided - since:.0f}")
-        return list(judge.of_fences(self._soak.tellers.transfers(), fences, self._hidden))
+        for one in events:
+            self.note(f"the fast failover on {one.observer} had recorded {one.kind} in second {one.time - since:.1f}")
+        return list(judge.of_fences(self._soak.tellers.transfers(), list(fences(events)), self._hidden))
 
     def _judged_by_the_primary(self, seconds: float) -> list[Finding]:
         """Count the rows on the primary, if it commits within this time. Otherwise, it may be a replaced primary."""
