@@ -15,6 +15,7 @@ import typing as t
 
 from lab_hosts import eventually
 from rounds import PATRONI, TOP, Bench, RoundFailed, Samples
+from series import by_scenario
 from witness import Witness, ssh
 
 FAST = (*PATRONI, "-e", "resilience_fast_failover=true")
@@ -141,10 +142,8 @@ def disasters(bench: Bench) -> Samples:
     command = ["make", "drill", "ENGINE=patroni", "SCENARIO=disasters", f"LAB={given}"]
     subprocess.run([*command, f"RESILIENCE_LAB={bench.lab.directory}", f"RESILIENCE_EVIDENCE={series}"], check=False)
     [summary] = series.glob("*/summary.json")
-    rows = json.loads(summary.read_text(encoding="utf-8"))["rows"]
-    return {
-        "patroni_disasters_passed": sum(row["verdict"] == "passed" for row in rows if row["scenario"] != "failback")
-    }
+    verdicts = by_scenario(json.loads(summary.read_text(encoding="utf-8"))["drills"])
+    return {"patroni_disasters_passed": sum(verdict == "passed" for verdict in verdicts.values())}
 
 
 @contextlib.contextmanager

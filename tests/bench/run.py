@@ -196,7 +196,7 @@ MEASUREMENTS = {
     "patroni_switchover": Measurement(
         ours=fast_failover.switchover, reference=fast_failover.switchover_alone, before=fast_failover.set_up, rounds=10
     ),
-    "patroni_disasters": Measurement(ours=fast_failover.disasters, rounds=1),
+    "patroni_disasters": Measurement(ours=fast_failover.disasters, before=fast_failover.set_up, rounds=1),
     "region_lost_sync": Measurement(ours=fast_failover.region_lost, before=fast_failover.span_regions, rounds=10),
     "patroni": Measurement(reference=patroni.switchover_and_host_lost, before=patroni.set_up, after=patroni.remove),
 }
