@@ -22,6 +22,7 @@ FAST = (*PATRONI, "-e", "resilience_fast_failover=true")
 ACROSS = (*FAST, "-e", "patroni_across_regions=true")
 CTL = "patronictl -c /etc/patroni/config.yml"
 EVIDENCE = "/var/lib/fraiseql-resilience-fast-failover/evidence"
+KEPT = "/var/lib/fraiseql-resilience/diverged"
 ROUND_TRIP_MS = 30
 CONNECT = """import socket, sys, time
 begin = time.monotonic()
@@ -187,6 +188,9 @@ def _lose(bench: Bench, hosts: t.Sequence[str]) -> tuple[float, int]:
         # SSH would wait on its connection to the earlier host.
         subprocess.run([*ssh(lab, name)[:-1], "-O", "exit", ssh(lab, name)[-1]], check=False, capture_output=True)
     _rearm(bench)
+    # Each rewind keeps WAL, which would fill 57 GB in 60 rounds.
+    for name in set(lab.members) - set(hosts):
+        _on(bench, name, f"rm -rf {KEPT}/*/wal")
     return witness.longest_gap(), sum(attempt.number not in there for attempt in witness.acked())
 
 
