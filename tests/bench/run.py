@@ -73,6 +73,8 @@ QUIET_LOAD = 1.0
 QUIET_SECONDS = 300
 #: How often to repeat a round whose verdict is unknown.
 UNDECIDED_ROUNDS = 2
+#: These count what earlier runs have recorded, which may have had another product.
+FROM_RECORDS = ("adoption", "advice", "bad_changes", "continuity", "old_faults", "own_hosts", "small_sites", "soak")
 
 Round = t.Callable[[Bench], Samples]
 
@@ -218,7 +220,7 @@ def main() -> int:
             await_quiet()
         count = given.rounds or MEASUREMENTS[name].rounds
         say(f"{name}: {count} rounds, logs in {folder.relative_to(TOP)}")
-        product = fingerprint(TOP, {})
+        product = None if name in FROM_RECORDS else fingerprint(TOP, {})
         ours, reference = measured(MEASUREMENTS[name], bench, count)
         asked = f"make bench ONLY={name}" + (f" ROUNDS={given.rounds}" if given.rounds else "")
         results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""), product=product)
