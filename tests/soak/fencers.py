@@ -14,6 +14,8 @@ from judge import Fence
 from machines import Machines
 
 TIMELINES = "/var/lib/fraiseql-resilience-fast-failover/evidence/*/timeline.jsonl"
+#: A service that has never acted has no timeline. A killed one may have left half a line.
+READ = f'for file in {TIMELINES}; do [ ! -e "$file" ] || sed -n "/}}$/p" "$file" || exit 1; done'
 UNIT = "soak-kill"
 #: The next step of the service may take only milliseconds.
 KILLER = """
@@ -68,10 +70,10 @@ class Fencers:
     def events(self, since: float) -> list[Event]:
         """What each service has recorded, in its order.
 
-        :raises ConnectionError: an observer does not answer, so its fences are unknown.
+        :raises ConnectionError: an observer or its timelines cannot be read, so its fences are unknown.
         """
         found = []
-        for host, lines in self._on_each(f"cat {TIMELINES} | grep '}}$' || true").items():
+        for host, lines in self._on_each(READ).items():
             if lines is None:
                 raise ConnectionError(f"the fences of {host} cannot be read")
             found += [
