@@ -40,7 +40,7 @@ def test_members_that_know_each_other_all_go_on_and_the_primary_first() -> None:
     assert (planned().stopped, planned().restarted) == ([], ["b", "a", "c"])
 
 
-def test_if_one_is_silent_only_the_primary_goes_on_whoever_was_chosen() -> None:
+def test_with_a_silent_member_patroni_runs_only_on_the_primary_even_if_another_was_chosen() -> None:
     made = planned(informed=["a", "b"], chosen="a")
     assert (made.stopped, made.restarted) == (["a", "c"], ["b"])
 
