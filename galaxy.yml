@@ -4,7 +4,7 @@ version: 1.0.0
 readme: README.md
 authors:
   - FraiseQL contributors
-description: Sets up, operates and proves the recovery of a PostgreSQL-backed service, with every figure measured and signed.
+description: Sets up, operates and proves the recovery of a PostgreSQL-backed service, with measured and signed drills.
 license:
   - GPL-3.0-or-later
 tags:

@@ -8,7 +8,8 @@ BUSY ?=
 # ONLY=verify_standard_5gb takes six minutes and 25 GB of disk.
 # ONLY=forecast takes ten minutes with ROUNDS=3, and 25 GB of disk; FORECAST_LEARNED and FORECAST_UNSEEN choose other sizes.
 # ONLY=fleet_status starts 200 PostgreSQL servers, and takes 4 GB of disk.
-# ONLY=advice, ONLY=bad_changes, ONLY=adoption, ONLY=small_sites and ONLY=own_hosts count what `make acceptance` has recorded.
+# ONLY=advice, ONLY=bad_changes, ONLY=adoption, ONLY=kills, ONLY=small_sites and ONLY=own_hosts count what `make acceptance` has recorded
+# on the present files of the product.
 # ONLY=soak and ONLY=old_faults count what `make soak` and `make soak-old-faults` have recorded.
 # ONLY=continuity needs the evidence of `make drill`; RESILIENCE_EVIDENCE names another directory than evidence.
 # ONLY=drill_series_slow leaves the drills half of the time of each core. With BUSY=1, it leaves them half of the cores.
@@ -18,11 +19,11 @@ BUSY ?=
 ONLY ?=
 # ONLY=reported and ONLY=missing_parts take about 35 minutes each, on two labs. Each of their tests starts from a saved lab.
 # Measurements that need no lab of `make drill`.
-HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt site_speed newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption small_sites own_hosts lab_from_copy reported missing_parts switchover_obstacles soak old_faults
+HERE := window verify_standard_1gb verify_standard_5gb sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt site_speed newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status adoption small_sites own_hosts lab_from_copy reported missing_parts switchover_obstacles kills soak old_faults
 
 .PHONY: bench
 
 bench: $(if $(filter-out $(HERE),$(or $(ONLY),all)),$(PROTECTED),setup) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
-	$(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/tests/soak:$(CURDIR)/scripts" python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
+	$(WITH_HELPERS) python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
 	$(VENV)/bin/python scripts/benchmarks_page.py
 	$(VENV)/bin/python scripts/reference.py

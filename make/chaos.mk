@@ -12,4 +12,4 @@ MOMENTS ?= 0
 .PHONY: chaos
 
 chaos: $(PROTECTED) ## Kill each operation after each task that changes something, and run it again (takes hours). Shorter: OPERATIONS=switchover POINTS=3
-	$(VENV)/bin/python tests/chaos/chaos.py --points $(POINTS) --moments $(MOMENTS) $(addprefix --tasks ,$(TASKS)) $(if $(EVERY),--every) $(if $(RECORD),--record) $(OPERATIONS)
+	$(VENV)/bin/python tests/chaos/chaos.py --points $(POINTS) --moments $(MOMENTS) $(addprefix --tasks ,$(TASKS)) $(if $(EVERY),--every) $(OPERATIONS)

@@ -13,11 +13,11 @@ STEPS ?=
 # The faults of tests/soak/old_faults.yml that soak-old-faults brings back.
 OLD_FAULTS ?= all
 
-SOAK = $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/scripts" python tests/soak
+SOAK = $(WITH_HELPERS) python tests/soak
 
 .PHONY: soak soak-old-faults
 
-soak: setup ## Run random faults and operations on a cluster in use, and add them to tests/soak/record.jsonl. HOURS=2 SEED=7 ENGINE=patroni
+soak: setup ## Run random faults and operations on a cluster in use, and add them to records/soak.jsonl. HOURS=2 SEED=7 ENGINE=patroni
 	scripts/debian_packages.sh vde-switch vde-wirefilter
 	$(SOAK)/soak.py --engine $(SOAK_ENGINE) --layout $(LAYOUT) --seed $(SEED) --hours $(HOURS) --steps "$(STEPS)" $(if $(SHORTEN),--shorten) \
 	  $(if $(WITHOUT_REPAIR),--without-repair)

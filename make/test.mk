@@ -1,6 +1,7 @@
 # Linters and tests. CI runs `make test`. `make acceptance` runs the tests that take too long for CI.
 
 IN_VENV := PATH="$(CURDIR)/.venv/bin:$$PATH"
+WITH_HELPERS := $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/tests/soak:$(CURDIR)/scripts"
 # `make acceptance` runs the scenarios bookworm and patroni.
 SCENARIOS ?= default
 SHELL_SCRIPTS = $(shell git ls-files --cached --others --exclude-standard \
@@ -87,10 +88,11 @@ $(filter-out $(DRILLED),$(LAB_TESTS)): lab-test-%: setup
 
 # Run only some of the tests. ONLY is an expression for pytest -k: make acceptance ONLY="drills or plans"
 ONLY ?=
+# UNPROVEN=1 leaves out the tests that have passed on the present files of the product.
+UNPROVEN ?=
 
-acceptance: setup ## Run the tests that take too long for CI (hours), and write docs/acceptance.json. ONLY="drills or plans": some of them
+acceptance: setup ## Run the tests that take too long for CI (hours), and add their verdicts to records/acceptance.json. ONLY="drills or plans": some of them
 	scripts/debian_packages.sh $(SERVERS) $(MONITORING)
 	command -v npm >/dev/null || scripts/debian_packages.sh npm
-	$(if $(ONLY),,rm -f docs/acceptance.json)
-	$(IN_VENV) RESILIENCE_VERDICTS=$(CURDIR)/docs/acceptance.json \
-	  pytest -m acceptance tests/acceptance tests/unit $(if $(ONLY),-k '$(ONLY)') </dev/null
+	$(IN_VENV) RESILIENCE_VERDICTS=$(CURDIR)/records/acceptance.json pytest -m acceptance tests/acceptance tests/unit --verbose \
+	  --numprocesses 2 --dist loadfile --no-loadscope-reorder $(if $(UNPROVEN),--unproven) $(if $(ONLY),-k '$(ONLY)') </dev/null

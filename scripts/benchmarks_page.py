@@ -2,7 +2,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write docs/benchmarks.md and its picture from docs/benchmarks.json, which `make bench` wrote.
+"""Write docs/benchmarks.md, its picture and the table of README.md from docs/benchmarks.json.
 
 scripts/benchmarks_page.py            write
 scripts/benchmarks_page.py --check    write nothing; exit 1 and name each file that differs from its source
@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import sys
 import textwrap
 import typing as t
@@ -30,55 +31,95 @@ STYLE: t.Any = {"svg.hashsalt": "benchmarks", "svg.fonttype": "none", "font.size
 OURS, REFERENCE, REACH = "#1f6feb", "#8a8f98", "#c93c37"
 Row = dict[str, t.Any]
 
+#: The figures that decide the choice of a tool, by their measurement in tests/bench/run.py. Each has a peer.
+SHOWN = {
+    "fast_failover": ("fast_failover_outage_seconds", "fast_failover_rows"),
+    "patroni_switchover": ("patroni_switchover_stall_seconds", "patroni_switchover_failed_transactions"),
+    "switchover": ("switchover_stall_seconds", "switchover_failed_transactions"),
+    "host_lost": ("host_lost_outage_seconds", "host_lost_rows"),
+    "restore": ("pitr_1gb_seconds",),
+    "restore_table": ("restore_table_1gb_seconds",),
+    "restore_5gb_from_store": ("repo2_restore_5gb_seconds",),
+    "verify_standard_1gb": ("verify_standard_1gb_seconds",),
+}
+IN_README = ("fast_failover", "patroni_switchover")
+README_TABLE = re.compile(r"(?<=<!-- Written by `make bench` -->\n\n)(\|.*\n)+")
+
 PAGE = """\
 # Benchmarks
 
 <!-- Written by `make bench` from benchmarks.json; edit the source instead. -->
 
-Measured on a machine with {cores} cores and {memory_gib} GiB (kernel {kernel}) that ran all hosts of the lab. If a
-figure's command has `BUSY=1`, other work ran beside it.
-The table shows medians; [benchmarks.json](benchmarks.json) has every sample. The median of a time or a
-percentage must reach its limit. Counts of losses and failures must reach it in every round. The references ran in the
-same lab: Patroni from Debian's package with its defaults, and pgBackRest by hand. [How a recovery is
-measured](measuring.md).
+Each figure stands beside what you would use without this collection: Patroni from Debian's package, or pgBackRest by
+hand. Both ran in the same lab, on a machine with {cores} cores and {memory_gib} GiB. Times are medians, and counts are
+those of the worst round. [How a recovery is measured](measuring.md).
 
-![Each sample in seconds on a logarithmic scale, ours and the reference's, and the reach](pictures/benchmarks.svg)
-
-| what | n | median | p95 | max | reference (median, n) | limit | |
-|---|--:|--:|--:|--:|---|--:|---|
-{rows}
-{remarks}
-| figure | measured at (UTC) | by |
-|---|---|---|
-{origins}
+{table}
+![Each sample in seconds on a logarithmic scale, ours and the peer's, and the target](pictures/benchmarks.svg)
 
 No loss in *n* rounds means only that the rate of loss is below 3/*n*, with 95 % confidence. All hosts shared one
 kernel and one disk, without network latency. So your figures will differ: run the drills on your own hosts.
-"""
+
+## Where the figures come from
+
+The [proof](proof.md) says which figures are of this version. [benchmarks.json](benchmarks.json) has every sample, and
+many more figures. If a command has `BUSY=1`, other work ran beside it.
+
+| figure | measured at (UTC) | product | by |
+|---|---|---|---|
+{origins}
+{remarks}"""
 
 
 def main() -> int:
     content = json.loads((DOCS / "benchmarks.json").read_text(encoding="utf-8"))
-    files = {DOCS / "benchmarks.md": page(content), DOCS / "pictures" / "benchmarks.svg": picture(content["results"])}
-    return update("Write docs/benchmarks.md and its picture from docs/benchmarks.json.", files)
+    readme = DOCS.parent / "README.md"
+    files = {
+        DOCS / "benchmarks.md": page(content),
+        DOCS / "pictures" / "benchmarks.svg": picture(rows_of(content, SHOWN)),
+        readme: README_TABLE.sub(lambda _old: table(rows_of(content, IN_README)), readme.read_text(encoding="utf-8")),
+    }
+    return update("Write docs/benchmarks.md, its picture and the table of README.md from docs/benchmarks.json.", files)
+
+
+def rows_of(content: t.Mapping[str, t.Any], measurements: t.Iterable[str]) -> list[Row]:
+    rows = {row["id"]: row for row in content["results"]}
+    return [rows[figure] for name in measurements for figure in SHOWN[name]]
 
 
 def page(content: t.Mapping[str, t.Any]) -> str:
-    rows = content["results"]
-    origins = (f"| `{row['id']}` | {row['measured_at']} | `{row['command']}` |" for row in rows)
-    remarks = "".join(f"\n`{name}`: {text}\n" for name, text in content["remarks"].items())
-    return PAGE.format(
-        **content["machine"], rows="\n".join(map(line, rows)), remarks=remarks, origins="\n".join(origins)
+    rows, known = rows_of(content, SHOWN), content["remarks"]
+    origins = (
+        f"| `{row['id']}` | {row['measured_at']} | {row.get('product') or 'not recorded'} | `{row['command']}` |"
+        for row in rows
     )
+    remarks = "".join(f"\n`{row['id']}`: {known[row['id']]}\n" for row in rows if row["id"] in known)
+    return PAGE.format(**content["machine"], table=table(rows), origins="\n".join(origins), remarks=remarks)
+
+
+def table(rows: t.Iterable[Row]) -> str:
+    head = "| what | ours | peer | which peer | rounds | our target |\n|---|--:|--:|---|--:|---|\n"
+    return head + "".join(map(line, rows))
 
 
 def line(row: Row) -> str:
-    compared = row["reference"]
-    reference = f"{compared['name']}: {number(compared['median'], row)} ({compared['n']})" if compared else "–"
-    reached = {True: "reached", False: "**missed**", None: "–" if compared else "unknown"}[row["reached"]]
-    reach = "–" if row["reach"] is None else f"{'≥' if row.get('least') else '≤'} {number(row['reach'], row)}"
-    figures = " | ".join(number(row[name], row) for name in ("median", "p95", "max"))
-    return f"| {row['what']} | {row['n']} | {figures} | {reference} | {reach} | {reached} |"
+    peer = row["reference"]
+    beside = f"{told(peer, row)} | {peer['name']} | {row['n']}, {peer['n']}" if peer else f"– | – | {row['n']}"
+    return f"| {row['what']} | **{told(row, row)}** | {beside} | {target(row)} |\n"
+
+
+def told(series: Row, row: Row) -> str:
+    """The value that decides, as in tests/bench/results.py: the median of times, and the worst count."""
+    if row["unit"] in {"seconds", "ms", "percent"}:
+        return number(series["median"], row)
+    return number((min if row.get("least") else max)(series["samples"]), row)
+
+
+def target(row: Row) -> str:
+    if row["reach"] is None:
+        return "–"
+    verdict = "reached" if row["reached"] else "**missed**"
+    return f"{'≥' if row.get('least') else '≤'} {number(row['reach'], row)}: {verdict}"
 
 
 def number(value: float, row: Row) -> str:
@@ -121,8 +162,8 @@ def dots(axes: t.Any, samples: t.Sequence[float], place: float, colour: str, mar
 def legend() -> list[t.Any]:
     return [
         Line2D([], [], color=OURS, marker="o", linestyle="", label="fraiseql.resilience"),
-        Line2D([], [], color=REFERENCE, marker="D", linestyle="", label="reference"),
-        Line2D([], [], color=REACH, linewidth=2, label="reach"),
+        Line2D([], [], color=REFERENCE, marker="D", linestyle="", label="peer"),
+        Line2D([], [], color=REACH, linewidth=2, label="target"),
     ]
 
 

@@ -196,7 +196,7 @@ def alert_page() -> dict[Path, str]:
         f"# Alerts\n\n{GENERATED}\n",
         f"The {len(alerts)} rules of [role monitoring](../roles/monitoring/README.md). *N* is a number,",
         "and a word in italics is the label with that name. The last column is the time from a fault to the page at",
-        "Alertmanager's webhook in the lab, measured by `make bench ONLY=fired` ([all results](alerts-fired.json)).",
+        "Alertmanager's webhook in the lab, measured by `make bench ONLY=fired` (`records/alerts-fired.json`).",
         "Routes, receivers and silences: [alerting](alerting.md).\n",
     ]
     return {TOP / "docs" / "alerts.md": "\n".join([*parts, *rows, "", *chapters])}
@@ -256,14 +256,14 @@ def runbooks() -> list[tuple[Source, Runbook]]:
 
 def drilled_runbooks() -> list[str]:
     """Return the chapter with the results of tests/bench/runbooks.py; empty without results."""
-    path = TOP / "docs" / "runbooks-drilled.json"
+    path = TOP / "records" / "runbooks-drilled.json"
     if not path.exists():
         return []
     found = json.loads(path.read_text(encoding="utf-8"))
     about = [
         "## Drilled\n",
         "Faults made in the lab, one after the other, by",
-        f"`{found['command']}` ([all of it](../runbooks-drilled.json)).",
+        f"`{found['command']}` (`records/runbooks-drilled.json`).",
         "*After* is from the fault until the runbook was named; *clients felt* is the longest time between two",
         "acknowledged commits; *drill* is all of it, with what a lab needs to be whole again.\n",
     ]
@@ -275,7 +275,7 @@ def drilled_runbooks() -> list[str]:
 
 def fired_alerts() -> list[dict[str, t.Any]]:
     """Return the results of tests/bench/fired.py, without alerts that did not arrive."""
-    path = TOP / "docs" / "alerts-fired.json"
+    path = TOP / "records" / "alerts-fired.json"
     found = json.loads(path.read_text(encoding="utf-8"))["alerts"] if path.exists() else []
     return [one for one in found if one["seconds"] is not None]
 

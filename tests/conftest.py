@@ -20,17 +20,26 @@ TOP = Path(__file__).resolve().parents[1]
 os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--unproven", action="store_true", help="leave out tests with a recorded pass on this product")
+
+
 def pytest_configure(config: pytest.Config) -> None:
     """`make acceptance` names the file for its verdicts. Workers report to the main process, which alone writes."""
     if (path := os.environ.get("RESILIENCE_VERDICTS")) and not hasattr(config, "workerinput"):
         import verdicts
-        from saved_lab import fingerprint
+        from saved_lab import product
 
-        config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP), fingerprint(TOP, {})))
+        config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP), product))
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Reports name the reported cases that a test repeats."""
+    if config.getoption("unproven"):
+        import verdicts
+
+        proven = {row["test"] for row in verdicts.of_checkout() if row["verdict"] == "passed"}
+        items[:] = [item for item in items if item.nodeid not in proven]
     for item in items:
         if cases := [case for mark in item.iter_markers("reported") for case in mark.args]:
             item.user_properties.append(("reported", " ".join(cases)))

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Tests of `make acceptance`. Every test in this folder gets the marker ``acceptance``.
 
-The fixture ``lab`` creates one lab for all tests, or uses the lab in RESILIENCE_LAB:
+The fixture ``lab`` creates one lab for the tests of each file, or uses the lab in RESILIENCE_LAB:
 
     RESILIENCE_LAB=.lab .venv/bin/pytest tests/acceptance -k plans
 
@@ -20,38 +20,28 @@ from pathlib import Path
 
 import following
 import pytest
-from advice_faults import in_inventory
 from lab_hosts import Lab
-from labs import FOLDER, FRESH, FRESH_PATRONI, LAB
+from labs import FOLDER, FRESH, FRESH_PATRONI, LAB, own_lab
 from rounds import Bench
 from saved_lab import SavedLab
 from small_site import build
 
 HERE = Path(__file__).parent
-#: These tests run last and in this order, because they change the lab's keys, passwords, certificates and engine.
-LAST = (
-    "test_advice_keys.py",
-    "test_passwords.py",
-    "test_rotation.py",
-    "test_advice_patroni.py",
-    "test_configure_patroni.py",
-    "test_patroni_second_faults.py",
-)
-FAILED = pytest.StashKey[bool]()
+#: The file of the last failed test.
+FAILED = pytest.StashKey[Path | None]()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if HERE in item.path.parents:
             item.add_marker(pytest.mark.acceptance)
-    items.sort(key=lambda item: LAST.index(item.path.name) if item.path.name in LAST else -1)
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> object:
     report = yield
     if report.failed:
-        item.session.stash[FAILED] = True
+        item.session.stash[FAILED] = item.path
     return report
 
 
@@ -67,7 +57,7 @@ def created(lab: dict[str, t.Any]) -> t.Iterator[Lab]:
         saved.remove_lab()
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def lab() -> t.Iterator[Lab]:
     yield from created(LAB)
 
@@ -92,19 +82,14 @@ def plain_lab() -> t.Iterator[Lab]:
 
 @pytest.fixture(scope="module")
 def application_lab() -> t.Iterator[Lab]:
-    """A second lab, with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
-    own = {"lab_name": "application", "lab_subnet": "198.19.176.0/20", "lab_directory": str(FOLDER / "application")}
-    yield from created({**LAB, **own, "lab_application": True})
+    """A lab with the application. A lab in RESILIENCE_LAB needs ``lab_application`` for these tests."""
+    yield from created(own_lab("application", 176, lab_monitoring=True, lab_application=True))
 
 
 @pytest.fixture(scope="module")
-def patroni_lab(lab: Lab, tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Lab]:
-    """The lab with the engine Patroni. It cannot return to the manual engine afterwards."""
-    with following.staged(lab, tmp_path_factory.mktemp("patroni"), at_home=lab.engine != "patroni") as scene:
-        scene.end.enter_context(in_inventory(resilience_ha_engine="patroni")(scene))
-        if lab.engine != "patroni":
-            following.follow(scene, following.command(scene, following.play("site", ha_engine="patroni")))
-        yield Lab(lab.directory)
+def patroni_lab() -> t.Iterator[Lab]:
+    """A lab with the engine Patroni for the tests of one file, which must leave it healthy."""
+    yield from created(FRESH_PATRONI)
 
 
 @pytest.fixture(scope="session")
@@ -115,7 +100,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def bench(lab: Lab) -> Bench:
-    """Runs playbooks on the lab. Their logs and evidence stay in ``build/acceptance``."""
+    """Runs playbooks on the lab. Their logs and evidence stay in ``FOLDER``."""
     (FOLDER / "evidence").mkdir(parents=True, exist_ok=True)
     return Bench(lab, FOLDER, runs=len(list(FOLDER.glob("*.log"))))
 
@@ -123,7 +108,7 @@ def bench(lab: Lab) -> Bench:
 @pytest.fixture(autouse=True)
 def repaired(request: pytest.FixtureRequest) -> None:
     """Repair the lab after a failed test, so that the next test starts with a healthy one."""
-    if "lab" in request.fixturenames and request.session.stash.get(FAILED, False):
+    if "lab" in request.fixturenames and request.session.stash.get(FAILED, None) == request.path:
         bench: Bench = request.getfixturevalue("bench")
         bench.play("lab_up")
         scene = following.Scene(bench.lab, FOLDER, contextlib.ExitStack(), {})
@@ -131,4 +116,4 @@ def repaired(request: pytest.FixtureRequest) -> None:
         with contextlib.suppress(AssertionError):
             following.follow(scene, following.command(scene, following.play("rejoin")))
         bench.play("site")
-        request.session.stash[FAILED] = False
+        request.session.stash[FAILED] = None

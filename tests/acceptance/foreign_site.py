@@ -18,13 +18,10 @@ import following
 import pytest
 from hand_made import PRIMARY, Cluster
 from lab_hosts import TOP, Lab, eventually
-from labs import FOLDER, LAB, play
+from labs import FOLDER, own_lab, play
 from witness import Witness
 
-OWN_LAB = {
-    **LAB, "lab_name": "adoption", "lab_subnet": "198.19.160.0/20", "lab_directory": str(FOLDER / "adoption"),
-    "lab_monitoring": False,
-}  # fmt: skip
+OWN_LAB = own_lab("adoption", 160, lab_monitoring=False)
 #: A commit that waits longer has failed.
 PATIENCE = 10.0
 RUN_SECONDS = 1800

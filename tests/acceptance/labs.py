@@ -14,26 +14,23 @@ from pathlib import Path
 
 TOP = Path(__file__).parents[2]
 PLAYBOOK = Path(sys.executable).parent / "ansible-playbook"
-FOLDER = TOP / "build" / "acceptance"
-#: Name and addresses differ from those of every other lab.
-LAB = {
-    "lab_name": "acceptance", "lab_subnet": "198.19.192.0/20", "lab_directory": str(FOLDER / "lab"),
-    "lab_monitoring": True, "lab_compile_once": True, "resilience_cluster": "lab", "resilience_confirm": "lab",
-    "resilience_evidence_directory": str(FOLDER / "evidence"),
-}  # fmt: skip
-#: Two cores carry two labs, so pytest may run with two workers. Each has its own name and addresses.
-_NAME, _SUBNET = {"gw0": ("fresh", "198.19.112.0/20"), "gw1": ("second", "198.19.96.0/20")}[
-    os.environ.get("PYTEST_XDIST_WORKER", "gw0")
-]
-#: The lab without monitoring that each test with the fixture ``fresh_lab`` gets anew.
-FRESH = {
-    **LAB, "lab_name": _NAME, "lab_subnet": _SUBNET, "lab_directory": str(FOLDER / _NAME), "lab_monitoring": False,
-    "resilience_evidence_directory": str(FOLDER / f"evidence-{_NAME}"),
-}  # fmt: skip
-FRESH_PATRONI = {
-    **FRESH, "lab_name": "fresh-patroni", "lab_subnet": "198.19.32.0/20",
-    "lab_directory": str(FOLDER / "fresh-patroni"), "resilience_ha_engine": "patroni",
-}  # fmt: skip
+#: Two cores carry two labs, so pytest may run with two workers. Each has its own folder, labs and addresses.
+_SUFFIX, _OFFSET = {"gw0": ("", 0), "gw1": ("-2", 4)}[os.environ.get("PYTEST_XDIST_WORKER", "gw0")]
+FOLDER = TOP / "build" / f"acceptance{_SUFFIX}"
+
+
+def own_lab(name: str, block: int, **more: t.Any) -> dict[str, t.Any]:
+    """The variables of this worker's lab, within 198.19.``block``.0/21. No other lab may have this name or block."""
+    return {
+        "lab_name": f"{name}{_SUFFIX}", "lab_subnet": f"198.19.{block + _OFFSET}.0/22",
+        "lab_directory": str(FOLDER / name), "lab_compile_once": True, "resilience_cluster": "lab",
+        "resilience_confirm": "lab", "resilience_evidence_directory": str(FOLDER / "evidence"), **more,
+    }  # fmt: skip
+
+
+LAB = own_lab("acceptance", 192, lab_monitoring=True)
+FRESH = own_lab("fresh", 112, lab_monitoring=False)
+FRESH_PATRONI = own_lab("fresh-patroni", 32, lab_monitoring=False, resilience_ha_engine="patroni")
 
 
 def play(playbook: str | Path, inventory: str, lab: dict[str, t.Any], *options: str) -> None:

@@ -54,6 +54,11 @@ def fingerprint(top: Path, variables: t.Mapping[str, t.Any], paths: t.Sequence[s
     return hashlib.sha256(json.dumps([variables, files], sort_keys=True).encode()).hexdigest()[:12]
 
 
+def product() -> str:
+    """Return the hash that each recorded result carries."""
+    return fingerprint(TOP, {})
+
+
 @dataclass(frozen=True)
 class SavedLab:
     """The copy of the lab with these variables of the role lab. ``version``: see :func:`fingerprint`."""

@@ -15,24 +15,28 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
+import saved_lab
+from labs import TOP
 
 #: The file with the verdicts of `make acceptance`.
-PLACE = "docs/acceptance.json"
+PLACE = "records/acceptance.json"
 SCHEMA = "fraiseql.resilience/acceptance/1"
 Row = dict[str, t.Any]
 
 
 class Verdicts:
-    """A pytest plugin that records verdicts."""
+    """A pytest plugin that records verdicts. After an edit of the product, they are of no product."""
 
-    def __init__(self, path: Path, commit: str, product: str) -> None:
-        self.path = path
-        self.tested = {"commit": commit, "product": product}
+    def __init__(self, path: Path, commit: str, product: t.Callable[[], str]) -> None:
+        self.path, self.commit, self.product = path, commit, product
+        self.tested: str | None = product()
         self.reports: dict[str, list[pytest.TestReport]] = {}
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self.reports.setdefault(report.nodeid, []).append(report)
-        if report.when == "teardown":
+        # A test that has killed its worker is in no known phase.
+        if report.when not in ("setup", "call"):
+            self.tested = self.tested if self.tested == self.product() else None
             kept = [row for row in history(self.path) if row["test"] != report.nodeid or row["verdict"] == "failed"]
             write(self.path, [*kept, self.row(report.nodeid)])
 
@@ -45,25 +49,31 @@ class Verdicts:
             "test": test,
             "verdict": "failed" if "failed" in outcomes else "unknown" if "skipped" in outcomes else "passed",
             "seconds": round(sum(report.duration for report in reports if report.when == "call")),
-            **self.tested,
+            "commit": self.commit,
+            "product": self.tested,
             "date": datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ"),
             **recorded,
         }
 
 
 def commit(top: Path) -> str:
-    """Return the tested commit. It ends with ``-dirty`` if files other than the verdicts were changed."""
+    """Return the tested commit. It ends with ``-dirty`` if files other than records and pages were changed."""
 
     def git(*arguments: str) -> str:
         return subprocess.run(["git", *arguments], cwd=top, capture_output=True, text=True, check=True).stdout.strip()
 
-    changed = git("status", "--porcelain", "--untracked-files=no", "--", ".", f":!{PLACE}")
+    changed = git("status", "--porcelain", "--untracked-files=no", "--", ".", ":!records", ":!docs")
     return git("rev-parse", "--short", "HEAD") + ("-dirty" if changed else "")
 
 
-def read(path: Path) -> list[Row]:
-    """The newest row of each test."""
-    return list({row["test"]: row for row in history(path)}.values())
+def of_checkout() -> list[Row]:
+    """The newest row of each test that has run on the present files of the product."""
+    return newest(history(TOP / PLACE), saved_lab.product())
+
+
+def newest(rows: t.Iterable[Row], product: str) -> list[Row]:
+    """The newest row of each test. A row of another product does not count."""
+    return list({row["test"]: row for row in rows if row.get("product") == product}.values())
 
 
 def history(path: Path) -> list[Row]:

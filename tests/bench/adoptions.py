@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import verdicts
 from adopted_cases import CASES
-from rounds import TOP, Bench, RoundFailed, Samples
+from rounds import Bench, RoundFailed, Samples
 from test_adoption_refused import CASES as REFUSED
 
 SUMS = ("adoption_failed_transactions", "adopted_changed_by_check", "check_surprises")
@@ -16,7 +16,7 @@ WORKS = ("test_the_playbooks_work", "test_a_second_site_changes_nothing")
 
 def recorded(_bench: Bench) -> Samples:
     """The sums over all clusters. An adopted case counts only if the playbooks work on its cluster."""
-    rows = [row for row in verdicts.read(TOP / verdicts.PLACE) if "/test_adoption" in row["test"]]
+    rows = [row for row in verdicts.of_checkout() if "/test_adoption" in row["test"]]
     found = {name: [float(row[name][0]) for row in rows if name in row] for name in (*SUMS, "adoption_outage_error")}
     if any(len(found[name]) != len(CASES) for name in SUMS) or not found["adoption_outage_error"]:
         raise RoundFailed("not every cluster was adopted: run make acceptance ONLY=test_adoption")

@@ -26,7 +26,7 @@ from pathlib import Path
 import verdicts
 import yaml
 from lab_hosts import Lab, eventually
-from rounds import TOP, Bench, RoundFailed, Samples
+from rounds import Bench, RoundFailed, Samples
 from witness import Witness
 
 FILE = Path(__file__).with_suffix(".yml")
@@ -148,13 +148,13 @@ def apply(bench: Bench, change: Change) -> Result:
 def recorded() -> list[dict[str, t.Any]]:
     """The newest result of each bad change."""
     names = {f"{TEST}[{one.name}]" for one in changes()}
-    return [row for row in verdicts.read(TOP / verdicts.PLACE) if row["test"] in names]
+    return [row for row in verdicts.of_checkout() if row["test"] in names]
 
 
 def survived(_bench: Bench) -> Samples:
     """Count what `make acceptance ONLY=bad_change` has recorded."""
     rows = recorded()
-    killed = [row for row in verdicts.read(TOP / verdicts.PLACE) if row["test"] == KILLED and "revert_seconds" in row]
+    killed = [row for row in verdicts.of_checkout() if row["test"] == KILLED and "revert_seconds" in row]
     reverts = [float(seconds) for row in rows + killed for seconds in row.get("revert_seconds", [])]
     if not killed:
         raise RoundFailed("no host has undone the change of a killed run: run make acceptance ONLY=killed_run")

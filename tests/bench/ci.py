@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The duration of CI on a clean clone, converted to a machine on which LOOP takes one second."""
+"""The duration of CI on a clean clone, and the speed of the machine."""
 
 from __future__ import annotations
 
@@ -33,15 +33,12 @@ def minutes(bench: Bench) -> Samples:
     with tempfile.TemporaryDirectory(prefix="ci-") as folder:
         Path(folder).chmod(0o755)
         subprocess.run(["git", "clone", "--quiet", TOP, folder], check=True)
-        speeds, begin = [loop_seconds()], time.monotonic()
+        begin = time.monotonic()
         ended = run(Path(folder), log)
         taken = (time.monotonic() - begin) / 60
-        speeds.append(loop_seconds())
     if ended:
         raise RoundFailed(f"make test ended with exit code {ended} after {taken:.1f} minutes; see {log}")
-    speed = statistics.mean(speeds)
-    print(f"  make test took {taken:.1f} minutes; 10 million additions take {speed:.2f} s", flush=True)
-    return {"ci_minutes": taken / speed}
+    return {"ci_minutes": taken}
 
 
 def run(clone: Path, log: Path) -> int:
@@ -55,7 +52,7 @@ def run(clone: Path, log: Path) -> int:
     return ended.returncode
 
 
-def loop_seconds() -> float:
-    """Return the median of three runs."""
+def loop(_bench: Bench) -> Samples:
+    """The seconds of LOOP, as the median of three runs."""
     said = [subprocess.run([sys.executable, "-c", LOOP], capture_output=True, check=True).stdout for _run in range(3)]
-    return statistics.median(map(float, said))
+    return {"ci_minutes": statistics.median(map(float, said))}

@@ -6,7 +6,7 @@
     make bench ONLY=fired LAB="-e lab_monitoring=true"       half an hour; the lab is removed afterwards
 
 An alert counts when Alertmanager's webhook has delivered it to this machine. Its seconds start with the fault, and
-include the delays of its rule and its severity. docs/alerts-fired.json has the results, and docs/alerts.md shows them.
+include the delays of its rule and its severity. docs/alerts.md shows the results, from records/alerts-fired.json.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from lab_faults import Fault, Stage
 from lab_hosts import Lab, eventually
 from outside import Told, prometheus, receiver
 
-FILE = Path(__file__).resolve().parents[2] / "docs" / "alerts-fired.json"
+FILE = Path(__file__).resolve().parents[2] / "records" / "alerts-fired.json"
 SCHEMA = "fraiseql.resilience/alerts-fired/1"
 COMMAND = 'make bench ONLY=fired LAB="-e lab_monitoring=true"'
 #: The slowest alert waits for ten minutes, and its severity for another five.

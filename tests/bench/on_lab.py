@@ -23,7 +23,7 @@ def advice_followed(_bench: Bench) -> Samples:
 
     `make acceptance ONLY=advice` runs these tests. They take two hours.
     """
-    rows = verdicts.read(TOP / verdicts.PLACE)
+    rows = verdicts.of_checkout()
     followed = {place for row in rows if row["verdict"] == "passed" for place in row.get("advice", [])}
     return {"advice_followed": len(followed & advice_to_follow())}
 

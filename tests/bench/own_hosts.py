@@ -10,7 +10,7 @@ from pathlib import Path
 
 import verdicts
 import yaml
-from rounds import TOP, Bench, RoundFailed, Samples
+from rounds import Bench, RoundFailed, Samples
 
 WEAKNESSES = Path(__file__).resolve().parents[1] / "acceptance" / "weaknesses.yml"
 OUTAGES = {
@@ -26,7 +26,7 @@ def recorded(_bench: Bench) -> Samples:
     """A figure without a record is left out. What a failed test has measured counts, too."""
     rows = [
         row
-        for row in verdicts.read(TOP / verdicts.PLACE)
+        for row in verdicts.of_checkout()
         if "/test_foreign_clusters" in row["test"] or "/test_own_hosts" in row["test"]
     ]
 

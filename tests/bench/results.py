@@ -192,12 +192,10 @@ FIGURES = (
            "attacks of tests/security that are refused", times(1, 0), "attacks tried", least=True),
     Figure("unit_exposure_max", "points",
            "systemd-analyze security: highest exposure of a service (scale 0 to 10)", limit(4.0)),
-    Figure("chaos_points", "points",
-           "operations killed after each task: 1 if the cluster was complete, else 0",
-           limit(1), least=True),
-    Figure("chaos_moments", "moments",
-           "operations killed within a task and run again: 1 if the cluster was complete, else 0",
-           limit(1), least=True),
+    Figure("chaos_points", "kills", "operations killed after a task: the cluster was complete afterwards",
+           times(1, 0), "two kills of each operation", least=True),
+    Figure("chaos_moments", "kills", "operations killed at a random moment: the cluster was complete afterwards",
+           times(1, 0), "one kill of each operation", least=True),
     Figure("drill_series_slow", "drills",
            "passed drills of nine, while other work used half of the CPU time and each fsync took four times as long",
            limit(9), least=True),
@@ -286,9 +284,11 @@ FIGURES = (
            "primary's host and disks lost: time until a new host streams as a standby (T9)", times(0.5, 0), EARLIER),
     Figure("site_drift_repaired", "changes", "changes by hand, each of another kind, that the next site repairs",
            times(1, 0), "all changes", least=True),
-    Figure("ci_minutes", "minutes",
-           "`make test` on a clean clone, on a machine where 10 million additions in a Python loop take 1 s",
-           limit(30)),
+    Figure("ci_minutes", "minutes", "`make test` on a clean clone, by the clock",
+           times(30, 0), "seconds that 10 million additions in a Python loop take"),
+    Figure("proof_tests_passed", "tests", "acceptance tests that passed on this version",
+           times(1, 0), "all acceptance tests", least=True),
+    Figure("proof_hours", "hours", "`make proof` by the clock, with runs that failed or were stopped", limit(8)),
     Figure("misspelt_inputs_refused", "inputs",
            "declared variables with one changed letter that stop a run, on the command line and in the inventory",
            times(1, 0), "all inputs", least=True),
@@ -355,14 +355,14 @@ def updated(
     command: str,
     product: str | None = None,
 ) -> dict[str, t.Any]:
-    """Return the file's content with the new samples. If only the reference was measured, other samples stay."""
+    """Return the file's content with the new samples. A reference alone joins the samples of the same product."""
     rows = {one["id"]: one for one in known.get("results", [])}
     for figure in FIGURES:
         before = rows.get(figure.id)
         if figure.id in ours:
-            compared = reference.get(figure.id) or _known_reference(before)
+            compared = reference.get(figure.id, ())
             rows[figure.id] = row(figure, ours[figure.id], compared, measured_at, command) | {"product": product}
-        elif figure.id in reference and before:
+        elif figure.id in reference and before and before.get("product") == product:
             rows[figure.id] = before | row(
                 figure, before["samples"], reference[figure.id], before["measured_at"], before["command"]
             )
@@ -372,18 +372,10 @@ def updated(
     return {"schema": SCHEMA, "machine": dict(machine), "remarks": remarks, "results": ordered}
 
 
-def _known_reference(before: t.Mapping[str, t.Any] | None) -> t.Sequence[float]:
-    samples: t.Sequence[float] = ((before or {}).get("reference") or {}).get("samples") or ()
-    return samples
-
-
-def keep(ours: Series, reference: Series, command: str, remark: str = "", product: str | None = None) -> None:
-    """Write the new samples to the file. ``remark``: a text for each of these figures."""
+def keep(ours: Series, reference: Series, command: str, product: str | None) -> None:
+    """Write the new samples to the file."""
     now = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
-    content = updated(read(FILE), ours, reference, machine(), now, command, product)
-    if remark:
-        content["remarks"] |= dict.fromkeys(ours, remark)
-    write(FILE, content)
+    write(FILE, updated(read(FILE), ours, reference, machine(), now, command, product))
 
 
 def machine() -> dict[str, t.Any]:

@@ -40,6 +40,7 @@ import first_response
 import fleet_status
 import forecast_error
 import green_faults
+import kills
 import linter
 import marked
 import member_cpu
@@ -56,6 +57,7 @@ import reported
 import results
 import rounds
 import runbooks
+import saved_lab
 import site_drift
 import site_speed
 import slow_series
@@ -65,7 +67,6 @@ import verify_standard
 import window
 from lab_hosts import Lab
 from rounds import TOP, Bench, Samples
-from saved_lab import fingerprint
 
 #: Other work on the machine would change the figures. So a measurement starts only below this load average of one
 #: minute.
@@ -73,8 +74,6 @@ QUIET_LOAD = 1.0
 QUIET_SECONDS = 300
 #: How often to repeat a round whose verdict is unknown.
 UNDECIDED_ROUNDS = 2
-#: These count what earlier runs have recorded, which may have had another product.
-FROM_RECORDS = ("adoption", "advice", "bad_changes", "continuity", "old_faults", "own_hosts", "small_sites", "soak")
 
 Round = t.Callable[[Bench], Samples]
 
@@ -115,6 +114,7 @@ MEASUREMENTS = {
     "reported": Measurement(ours=reported.cases_handled, reference=reported.cases, rounds=1, here=True),
     "missing_parts": Measurement(ours=reported.cells_right, reference=reported.cells, rounds=1, here=True),
     "switchover_obstacles": Measurement(ours=reported.longest_outage, rounds=1, here=True),
+    "kills": Measurement(ours=kills.survived, reference=kills.total, rounds=1, here=True),
     "soak": Measurement(ours=soaked.steps, rounds=1, here=True),
     "old_faults": Measurement(ours=soaked.old_faults_found, reference=soaked.old_faults_tried, rounds=1, here=True),
     "configure": Measurement(ours=bad_changes.without_a_change, rounds=3),
@@ -155,7 +155,7 @@ MEASUREMENTS = {
     "misspelt": Measurement(ours=misspelt.refused, reference=misspelt.total, rounds=1, here=True),
     "fleet_status": Measurement(ours=fleet_status.seconds, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
-    "ci": Measurement(ours=ci.minutes, rounds=1, here=True),
+    "ci": Measurement(ours=ci.minutes, reference=ci.loop, rounds=1, here=True),
     "contradictions": Measurement(ours=continuity_plans.found, reference=continuity_plans.total, rounds=1, here=True),
     "linter": Measurement(ours=linter.found, reference=linter.total, rounds=1, here=True),
     "awx_objects": Measurement(ours=awx_objects.changed, rounds=1, here=True),
@@ -173,7 +173,7 @@ MEASUREMENTS = {
     "members_lost": Measurement(ours=rounds.members_lost),
     "restore": Measurement(ours=rounds.restore, reference=rounds.raw_restore, before=rounds.sized(1)),
     "restore_table": Measurement(
-        ours=one_table.by_playbook, reference=one_table.by_hand, before=one_table.make, after=one_table.remove, rounds=3
+        ours=one_table.by_playbook, reference=one_table.by_hand, before=one_table.make, after=one_table.remove
     ),
     "table_kinds": Measurement(ours=marked.TABLES.passed, reference=marked.TABLES.total, rounds=1, here=True),
     "restore_from_store": Measurement(
@@ -220,10 +220,13 @@ def main() -> int:
             await_quiet()
         count = given.rounds or MEASUREMENTS[name].rounds
         say(f"{name}: {count} rounds, logs in {folder.relative_to(TOP)}")
-        product = None if name in FROM_RECORDS else fingerprint(TOP, {})
+        product = saved_lab.product()
         ours, reference = measured(MEASUREMENTS[name], bench, count)
+        if product != saved_lab.product():
+            sys.exit(f"The product was edited during {name}, so its figures are not recorded. Next: measure a clone.")
         asked = f"make bench ONLY={name}" + (f" ROUNDS={given.rounds}" if given.rounds else "")
-        results.keep(ours, reference, asked + (" BUSY=1" if given.busy else ""), product=product)
+        # The old faults were tried on earlier versions.
+        results.keep(ours, reference, asked + " BUSY=1" * given.busy, None if name == "old_faults" else product)
     return 0
 
 

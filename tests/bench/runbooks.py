@@ -5,7 +5,7 @@
 
     make bench ONLY=runbooks       three quarters of an hour
 
-docs/runbooks-drilled.json and the index of docs/runbooks have the results.
+records/runbooks-drilled.json and the index of docs/runbooks have the results.
 """
 
 from __future__ import annotations
@@ -24,10 +24,10 @@ from rounds import TOP, Bench, RoundFailed
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.scenarios import OPTIONAL
 
-FILE = TOP / "docs" / "runbooks-drilled.json"
+FILE = TOP / "records" / "runbooks-drilled.json"
 SCHEMA = "fraiseql.resilience/runbooks-drilled/1"
 COMMAND = "make bench ONLY=runbooks"
-BY_HAND = TOP / "docs" / "runbooks-by-hand.json"
+BY_HAND = TOP / "records" / "runbooks-by-hand.json"
 BY_HAND_SCHEMA = "fraiseql.resilience/runbooks-by-hand/1"
 BY_HAND_COMMAND = "make bench ONLY=runbooks_by_hand"
 #: These run last, because they damage the lab most.

@@ -12,7 +12,7 @@ from rounds import TOP, Bench, RoundFailed, Samples
 from series import Series
 
 #: Name and addresses differ from those of every other lab.
-NAME, SUBNET = "slow", "198.19.208.0/20"
+NAME, SUBNET = "slow", "198.19.16.0/20"
 
 
 def passed(bench: Bench) -> Samples:

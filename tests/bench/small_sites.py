@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import verdicts
-from rounds import TOP, Bench, RoundFailed, Samples
+from rounds import Bench, RoundFailed, Samples
 
 #: A case without a passed test counts as missed. The hosts are those of two, of three, and of six with two gateways.
 CASES: Samples = {"quick_start_layouts_green": 6, "any_host_lost": 2 + 3 + 6, "all_hosts_lost": 4}
@@ -15,7 +15,7 @@ CASES: Samples = {"quick_start_layouts_green": 6, "any_host_lost": 2 + 3 + 6, "a
 def recorded(_bench: Bench) -> Samples:
     rows = [
         row
-        for row in verdicts.read(TOP / verdicts.PLACE)
+        for row in verdicts.of_checkout()
         if "/test_small_layouts" in row["test"] or "/test_repository_types" in row["test"]
     ]
     passed = [name for row in rows if row["verdict"] == "passed" for name in row]

@@ -9,8 +9,6 @@
     make chaos OPERATIONS=switchover POINTS=3      one operation, at three of its points, evenly spread
     make chaos OPERATIONS=switchover TASKS=20      only after task 20
     make chaos MOMENTS=10                          each operation at ten random moments instead, also within tasks
-    make chaos RECORD=1                            write results to docs/chaos.json, and skip points that have passed;
-                                                   several labs, each with --lab, share the points
 
 The hosts end a killed configure by themselves, so it is checked without a second run. The next point's run follows it.
 
@@ -30,7 +28,7 @@ import subprocess
 import sys
 import time
 import typing as t
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from pathlib import Path
 
@@ -44,7 +42,6 @@ os.environ["PATH"] = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 import health  # noqa: E402
 import points  # noqa: E402
 import renewal  # noqa: E402
-import results  # noqa: E402
 from lab_hosts import Lab, eventually  # noqa: E402
 from rounds import Bench, RoundFailed  # noqa: E402
 from witness import Witness  # noqa: E402
@@ -185,6 +182,11 @@ class Round:
     seconds: float
     last: str
     wrong: list[str]
+    was_killed: bool
+
+    def told(self, kill: Kill) -> str:
+        when = f"{kill}, in {self.last}" if self.was_killed else f"ended before {kill}"
+        return f"{when}: {'; '.join(self.wrong) or 'whole'}"
 
 
 def main() -> int:
@@ -197,65 +199,28 @@ def main() -> int:
     parser.add_argument("--every", action="store_true", help="also after tasks that only looked")
     parser.add_argument("--moments", type=int, default=0, help="at so many random moments, instead of after tasks")
     parser.add_argument("--lab", type=Path, default=TOP / ".lab", help="the lab's directory")
-    parser.add_argument("--record", action="store_true", help="go on with docs/chaos.json, and write it")
     given = parser.parse_args()
     folder = TOP / "build" / "chaos" / datetime.now(timezone.utc).strftime("%Y%m%dT%H%M%SZ")
     (folder / "evidence").mkdir(parents=True)
     bench = Bench(Lab(given.lab), folder)
-    all_whole = True
+    wrong = []
     for name in given.operations or OPERATIONS:
         undisturbed = disturbed(bench, name, UNDISTURBED)
-        if given.moments:
-            whole = at_moments(bench, name, undisturbed, given.moments, given.record)
-        else:
-            whole = after_tasks(bench, name, undisturbed, given)
-        all_whole = all_whole and whole
-    return 0 if all_whole else 1
+        every = list(range(1, len(undisturbed.tasks) + 1))
+        numbers = given.tasks or points.spread(
+            every if given.every else points.distinct(undisturbed.tasks), given.points
+        )
+        for kill in at_moments(undisturbed, given.moments) or map(Kill, numbers):
+            ended = disturbed(bench, name, kill)
+            print(f"{name}, {ended.told(kill)}", flush=True)
+            wrong += ended.wrong
+    return 1 if wrong else 0
 
 
-def after_tasks(bench: Bench, name: str, undisturbed: Round, given: argparse.Namespace) -> bool:
-    """Kill the operation after each of these tasks. Returns whether the cluster was always healthy afterwards."""
-    tasks = undisturbed.tasks
-    numbers = list(range(1, len(tasks) + 1)) if given.every else points.distinct(tasks)
-    wanted = given.tasks or points.spread(numbers, given.points)
-    # Other labs may work on the same points. In random order, two labs rarely choose the same one.
-    random.shuffle(wanted)
-    # A run that is stopped early should have tested the tasks that changed something.
-    wanted.sort(key=lambda number: not tasks[number - 1].changed)
-    whole = True
-    for number in wanted:
-        if given.record and number in points.whole_points(name, tasks):
-            continue
-        wrong = disturbed(bench, name, Kill(after_task=number)).wrong
-        whole = whole and not wrong
-        task = tasks[number - 1].name
-        print(f"{name}, killed after task {number} of {len(tasks)}, {task}: {'; '.join(wrong) or 'whole'}", flush=True)
-        if given.record:
-            content = points.keep(name, tasks, points.Point(number, task, tuple(wrong)))
-            figure = {"chaos_points": points.samples(content)}
-            results.keep(figure, {}, "make chaos RECORD=1", points.remark(content))
-    return whole
-
-
-def at_moments(bench: Bench, name: str, undisturbed: Round, wanted: int, keep: bool) -> bool:
-    """Kill the operation at one random moment in each of ``wanted`` equal parts of its duration."""
-    whole = True
-    for number in range(wanted):
-        second = round((number + random.random()) * undisturbed.seconds / wanted, 3)
-        kill = Kill(at_second=second, with_all_it_began=number % 2 == 1)
-        ended = disturbed(bench, name, kill)
-        if ended.seconds < second:
-            print(f"{name} had ended before second {second}: not killed", flush=True)
-            continue
-        whole = whole and not ended.wrong
-        said = "; ".join(ended.wrong) or "whole"
-        print(f"{name}, killed at second {second} of {undisturbed.seconds:.0f}, {ended.last}: {said}", flush=True)
-        if keep:
-            moment = points.Moment(second, ended.last, kill.with_all_it_began, tuple(ended.wrong))
-            content = points.keep_moment(name, moment)
-            figure = {"chaos_moments": points.samples(content, "moments")}
-            results.keep(figure, {}, "make chaos MOMENTS=10 RECORD=1", points.moment_remark(content))
-    return whole
+def at_moments(undisturbed: Round, wanted: int) -> list[Kill]:
+    """One kill at a random moment in each of ``wanted`` equal parts of the operation."""
+    seconds = [round((number + random.random()) * undisturbed.seconds / wanted, 3) for number in range(wanted)]
+    return [Kill(at_second=second, with_all_it_began=random.random() < 0.5) for second in seconds]
 
 
 def disturbed(bench: Bench, name: str, kill: Kill) -> Round:
@@ -265,7 +230,7 @@ def disturbed(bench: Bench, name: str, kill: Kill) -> Round:
         asked_at = time.monotonic()
         options = operation.before(bench)
         prepared_at = time.monotonic()
-        tasks, seconds, last = killed(bench, name, kill, options)
+        run = killed(bench, name, kill, options)
         left = operation.left(bench.lab) if operation.left else []
         if kill and not operation.left:
             run_again(bench, name, options)
@@ -277,7 +242,7 @@ def disturbed(bench: Bench, name: str, kill: Kill) -> Round:
         due = [attempt.number for attempt in witness.acked() if held[operation.keeps](attempt.moment)]
         lost = health.lost(bench.lab, due)
         wrong = [f"{len(lost)} acknowledged rows are lost"] if lost else []
-    return Round(tasks, seconds, last, wrong)
+    return replace(run, wrong=wrong)
 
 
 def run_again(bench: Bench, name: str, options: list[str]) -> None:
@@ -292,8 +257,8 @@ def demand_done(name: str, said: str, failed: bool) -> None:
         raise RoundFailed(f"{name} failed: {said[-2000:]}")
 
 
-def killed(bench: Bench, name: str, kill: Kill, options: list[str]) -> tuple[list[points.Task], float, str]:
-    """Run and kill an operation in its own process group. Returns completed tasks, seconds and the last task."""
+def killed(bench: Bench, name: str, kill: Kill, options: list[str]) -> Round:
+    """Run and kill an operation in its own process group."""
     counted = bench.folder / "tasks.json"
     counted.unlink(missing_ok=True)
     argv = [*bench.argv(name), *options]
@@ -318,7 +283,8 @@ def killed(bench: Bench, name: str, kill: Kill, options: list[str]) -> tuple[lis
     tasks = points.read_tasks(counted) if counted.exists() else []
     if kill.after_task and process.returncode > 0:
         demand_done(name, said, failed=True)
-    return tasks, seconds, (re.findall(r"^TASK \[(.+)\]", said, re.MULTILINE) or ["before its first task"])[-1]
+    last = (re.findall(r"^TASK \[(.+)\]", said, re.MULTILINE) or ["no task"])[-1]
+    return Round(tasks, seconds, last, [], was_killed=process.returncode == -signal.SIGKILL)
 
 
 def end(process: psutil.Popen, with_all_it_began: bool) -> None:

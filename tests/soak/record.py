@@ -18,7 +18,7 @@ from pathlib import Path
 from lab_hosts import TOP
 from saved_lab import fingerprint
 
-FILE = Path(__file__).with_name("record.jsonl")
+FILE = TOP / "records" / "soak.jsonl"
 ENGINES = ("manual", "patroni")
 OLD_FAULT_MINUTES = 30
 BROKEN_LAB = "broken lab"
@@ -29,7 +29,8 @@ Row = dict[str, t.Any]
 
 def product() -> str:
     """A hash of the collection and of the soak. Each finding needs a repair in one of them."""
-    return fingerprint(TOP, {name: FILE.with_name(f"{name}.py").read_text(encoding="utf-8") for name in SOAK})
+    here = Path(__file__).parent
+    return fingerprint(TOP, {name: (here / f"{name}.py").read_text(encoding="utf-8") for name in SOAK})
 
 
 def rows(file: Path = FILE) -> list[Row]:
@@ -40,6 +41,11 @@ def add(row: Row) -> None:
     with FILE.open("a", encoding="utf-8") as file:
         # Errors name files of this checkout.
         print(json.dumps(row, ensure_ascii=False).replace(f"{TOP}/", ""), file=file)
+
+
+def remove(product: str) -> None:
+    kept = [line for line in FILE.read_text(encoding="utf-8").splitlines() if json.loads(line)["product"] != product]
+    FILE.write_text("".join(f"{line}\n" for line in kept), encoding="utf-8")
 
 
 def of_product(recorded: t.Sequence[Row], product: str) -> dict[str, int]:

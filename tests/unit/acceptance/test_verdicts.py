@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
+import sys
 import typing as t
 from pathlib import Path
 
 import pytest
 import verdicts
+from labs import TOP
 
 DRILL = "tests/acceptance/test_drills.py::test_the_cluster_recovers[region_lost]"
 
@@ -43,32 +46,58 @@ def ended(plugin: verdicts.Verdicts, test: str, *outcomes: str, **recorded: str)
     ],
 )
 def test_verdict(tmp_path: Path, outcomes: tuple[str, ...], verdict: str) -> None:
-    ended(verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", "hash"), DRILL, *outcomes)
-    [row] = verdicts.read(tmp_path / "verdicts.json")
+    ended(verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", lambda: "hash"), DRILL, *outcomes)
+    [row] = verdicts.history(tmp_path / "verdicts.json")
     assert (row["test"], row["verdict"], row["seconds"], row["commit"]) == (DRILL, verdict, 90, "1a2b3c4")
 
 
 def test_followed_advice_is_recorded(tmp_path: Path) -> None:
-    plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", "hash")
+    plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", lambda: "hash")
     ended(plugin, DRILL, "passed", "passed", "passed", advice="restore.yml:1\nrejoin.yml:2")
-    [row] = verdicts.read(tmp_path / "verdicts.json")
+    [row] = verdicts.history(tmp_path / "verdicts.json")
     assert row["advice"] == ["restore.yml:1", "rejoin.yml:2"]
 
 
 def test_a_second_run_replaces_only_its_own_rows(tmp_path: Path) -> None:
     for commit, tests in (("first", ["one", "two"]), ("second", ["two"])):
         for test in tests:
-            ended(verdicts.Verdicts(tmp_path / "verdicts.json", commit, "hash"), test, "passed", "passed", "passed")
-    rows = verdicts.read(tmp_path / "verdicts.json")
+            ended(
+                verdicts.Verdicts(tmp_path / "verdicts.json", commit, lambda: "hash"),
+                test,
+                "passed",
+                "passed",
+                "passed",
+            )
+    rows = verdicts.history(tmp_path / "verdicts.json")
     assert [(row["test"], row["commit"]) for row in rows] == [("one", "first"), ("two", "second")]
 
 
 def test_a_failure_stays_on_record_after_a_later_pass(tmp_path: Path) -> None:
     path = tmp_path / "verdicts.json"
     for product, outcome in (("a", "passed"), ("b", "failed"), ("c", "passed"), ("d", "passed")):
-        ended(verdicts.Verdicts(path, "1a2b3c4", product), DRILL, "passed", outcome, "passed")
+        ended(verdicts.Verdicts(path, "1a2b3c4", product.lower), DRILL, "passed", outcome, "passed")
     assert [(row["product"], row["verdict"]) for row in verdicts.history(path)] == [("b", "failed"), ("d", "passed")]
-    assert [row["product"] for row in verdicts.read(path)] == ["d"]
+
+
+def test_only_the_newest_verdict_of_the_same_product_counts() -> None:
+    rows = [{"test": "old"}, {"test": "one", "product": "a", "verdict": "failed"}, {"test": "two", "product": "b"}]
+    again = {"test": "one", "product": "a", "verdict": "passed"}
+    assert verdicts.newest([*rows, again], "a") == [again]
+
+
+def test_after_an_edit_no_verdict_of_the_run_counts(tmp_path: Path) -> None:
+    plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", iter("aaba").__next__)
+    for test in "123":
+        ended(plugin, test, "passed", "passed", "passed")
+    assert [row["product"] for row in verdicts.history(tmp_path / "verdicts.json")] == ["a", None, None]
+
+
+def test_a_test_that_kills_its_worker_has_failed(tmp_path: Path) -> None:
+    (tmp_path / "test_crash.py").write_text("import os\ndef test_crash(): os._exit(0)")
+    command = [sys.executable, "-m", "pytest", "-p", "conftest", "--numprocesses=1", "test_crash.py"]
+    found = {"PYTHONPATH": f"{TOP}/tests:{TOP}/tests/lab:{TOP}/tests/acceptance", "RESILIENCE_VERDICTS": "rows.json"}
+    subprocess.run(command, cwd=tmp_path, env=os.environ | found, capture_output=True, check=False, timeout=300)
+    assert {row["verdict"] for row in verdicts.history(tmp_path / "rows.json")} == {"failed"}
 
 
 @pytest.mark.parametrize(("changed", "dirty"), [(verdicts.PLACE, False), ("site.yml", True)])

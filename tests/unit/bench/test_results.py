@@ -51,6 +51,12 @@ def test_a_new_reference_is_added_to_existing_samples() -> None:
     assert (found["host_lost_rows"]["measured_at"], found["rto_error_seconds"]["samples"]) == ("before", [0.01])
 
 
+def test_samples_and_references_of_different_products_are_not_compared() -> None:
+    known = results.updated({}, {"host_lost_rows": [0.0]}, {"host_lost_rows": [1.0]}, {}, NOW, COMMAND, "earlier")
+    assert updated({"host_lost_rows": [0.0]}, {}, known)["host_lost_rows"]["reference"] is None
+    assert updated({}, {"host_lost_rows": [3.0]}, known)["host_lost_rows"]["reference"]["median"] == 1.0
+
+
 def test_the_file_is_replaced_atomically(tmp_path: Path) -> None:
     path = tmp_path / "benchmarks.json"
     assert results.read(path) == {}
@@ -85,5 +91,5 @@ def test_every_figure_has_a_measurement() -> None:
     folder = Path(results.__file__).parent
     takers = [path for path in sorted(folder.glob("*.py")) if path.name != "results.py"]
     rounds = "".join(path.read_text(encoding="utf-8") for path in takers)
-    rounds += (folder.parent / "chaos" / "chaos.py").read_text(encoding="utf-8")
+    rounds += (folder.parent / "proof" / "proof.py").read_text(encoding="utf-8")
     assert [figure.id for figure in results.FIGURES if f'"{figure.id}"' not in rounds] == []

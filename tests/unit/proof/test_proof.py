@@ -1,0 +1,49 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`make proof` records its commands while they run, and continues with what is missing."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import proof
+import pytest
+import results
+
+
+@pytest.fixture
+def runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    (tmp_path / "Makefile").write_text("noted:\n\tuntil grep -qs null runs.json; do sleep 0.05; done\nfail:\n\tfalse\n")
+    monkeypatch.setattr(proof, "TOP", tmp_path)
+    monkeypatch.setattr(proof, "RUNS", tmp_path / "runs.json")
+    monkeypatch.setattr(proof, "NOTE_SECONDS", 0.05)
+    return proof.RUNS
+
+
+def test_a_run_is_on_record_before_it_ends_and_one_failed_command_fails_it(runs: Path) -> None:
+    assert proof.make("soak", ["noted"])
+    assert not proof.make("soak", ["fail"], ["noted"])
+    assert [run["exit"] for run in results.read(runs)["runs"]] == [0, 2]
+
+
+@pytest.mark.parametrize(
+    ("missing", "expected"),
+    [
+        ("", ""),
+        ("restore", "new restore new"),
+        ("patroni_switchover host_lost restore", "new patroni_switchover new host_lost new restore patroni new"),
+    ],
+)
+def test_a_measurement_never_gets_the_lab_of_another_engine_or_of_a_failure(
+    monkeypatch: pytest.MonkeyPatch, missing: str, expected: str
+) -> None:
+    done: list[str] = []
+
+    def make(_part: str, command: list[str]) -> bool:
+        done.append("new" if command[0] == "lab-down" else command[2].removeprefix("ONLY="))
+        return done[-1] != "host_lost"
+
+    monkeypatch.setattr(proof, "make", make)
+    proof.measure(missing.split())
+    assert done == expected.split()

@@ -1,0 +1,73 @@
+# Copyright: (c) 2026, FraiseQL contributors
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A proof is complete only with every result for this very product, and its page hides no failure."""
+
+from __future__ import annotations
+
+import typing as t
+from dataclasses import replace
+
+import pytest
+import results
+import standing
+from benchmarks_page import SHOWN
+from standing import Standing
+
+ONES = {figure: [1.0] for figures in SHOWN.values() for figure in figures}
+
+
+def verdict(test: str, outcome: str = "passed", product: str = "this") -> dict[str, str]:
+    return {"test": test, "verdict": outcome, "product": product, "date": "today"}
+
+
+def figures(product: str, peers: results.Series) -> list[dict[str, t.Any]]:
+    return results.updated({}, ONES, peers, {}, "today", "make bench", product)["results"]
+
+
+ONE, TWO = verdict("a.py::one"), verdict("b.py::two")
+COMPLETE = Standing("this", ["a.py::one", "b.py::two"], [ONE, TWO], [], 300, figures("this", ONES), [])
+
+
+def test_a_missed_figure_is_stated_and_the_proof_is_complete() -> None:
+    assert COMPLETE.is_complete
+    assert "**missed**" in standing.page(COMPLETE)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"product": "next"},
+        {"tests": []},
+        {"verdicts": [ONE]},
+        {"verdicts": [ONE, verdict("b.py::two", product="earlier")]},
+        {"verdicts": [ONE, verdict("b.py::two", "unknown")]},
+        {"verdicts": [ONE, TWO, verdict("b.py::two", "failed")]},
+        {"soak_steps": 299},
+        {"figures": figures("earlier", ONES)},
+        {"figures": figures("this", {})},
+        {"figures": figures("this", ONES)[1:]},
+    ],
+)
+def test_a_proof_is_not_complete(change: dict[str, t.Any]) -> None:
+    now = replace(COMPLETE, **change)
+    assert not now.is_complete
+    assert "not complete" in standing.page(now)
+
+
+def test_failures_stay_on_the_page_after_a_later_pass() -> None:
+    now = replace(
+        COMPLETE,
+        verdicts=[verdict("a.py::one", "failed"), ONE, verdict("b.py::two", "failed", "earlier"), TWO],
+        soak=[{"engine": "manual", "steps": "off primary", "findings": [{"kind": "broken lab"}]}],
+        runs=[{"product": "this", "part": "figures", "command": "make bench", "began": "today", "exit": 2}],
+    )
+    page = standing.page(now)
+    assert now.is_complete
+    assert [text in page for text in ("a.py::one", "off primary", "make bench", "b.py")] == [True, True, True, False]
+
+
+def test_stopped_and_failed_runs_of_this_product_count_as_time() -> None:
+    runs = [{"product": product, "seconds": 1800, "exit": code} for product, code in
+            (("this", None), ("this", 2), ("this", 0), ("earlier", 0))]  # fmt: skip
+    assert replace(COMPLETE, runs=runs).hours == 1.5
