@@ -33,13 +33,13 @@ def pytest_configure(config: pytest.Config) -> None:
         config.pluginmanager.register(verdicts.Verdicts(Path(path), verdicts.commit(TOP), product))
 
 
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Reports name the reported cases that a test repeats."""
     if config.getoption("unproven"):
         import verdicts
 
-        proven = {row["test"] for row in verdicts.of_checkout() if row["verdict"] == "passed"}
-        items[:] = [item for item in items if item.nodeid not in proven]
+        items[:] = verdicts.unproven(items, verdicts.of_checkout())
+    # Reports name the reported cases that a test repeats.
     for item in items:
         if cases := [case for mark in item.iter_markers("reported") for case in mark.args]:
             item.user_properties.append(("reported", " ".join(cases)))

@@ -76,6 +76,20 @@ def newest(rows: t.Iterable[Row], product: str) -> list[Row]:
     return list({row["test"]: row for row in rows if row.get("product") == product}.values())
 
 
+def unproven(items: t.Sequence[pytest.Item], rows: t.Iterable[Row]) -> list[pytest.Item]:
+    """The tests without a pass, and those that share a fixture with them: a test may build on the one before."""
+    passed = {row["test"] for row in rows if row["verdict"] == "passed"}
+    wanted = {_group(item) for item in items if item.nodeid not in passed}
+    return [item for item in items if _group(item) in wanted]
+
+
+def _group(item: t.Any) -> tuple[object, ...]:
+    """The file and the parameters of the fixtures that this test shares with others of its file, or only its name."""
+    shared = [name for name, found in item._fixtureinfo.name2fixturedefs.items() if found[-1].scope == "module"]
+    chosen = item.callspec.indices if hasattr(item, "callspec") else {}
+    return (item.path, *(chosen[name] for name in shared if name in chosen)) if shared else (item.nodeid,)
+
+
 def history(path: Path) -> list[Row]:
     """All rows. Those of one test are in the order of their runs."""
     return t.cast("list[Row]", json.loads(path.read_text(encoding="utf-8"))["results"]) if path.exists() else []

@@ -92,12 +92,37 @@ def test_after_an_edit_no_verdict_of_the_run_counts(tmp_path: Path) -> None:
     assert [row["product"] for row in verdicts.history(tmp_path / "verdicts.json")] == ["a", None, None]
 
 
+def run(folder: Path, source: str, *options: str) -> list[verdicts.Row]:
+    """Run these tests with the real plugins. Returns their rows."""
+    (folder / "test_it.py").write_text(source)
+    paths = os.pathsep.join(str(TOP / "tests" / name) for name in ("", "lab", "acceptance"))
+    given = {**os.environ, "PYTHONPATH": paths, "RESILIENCE_VERDICTS": "rows.json"}
+    command = [sys.executable, "-m", "pytest", "-p", "conftest", *options]
+    subprocess.run(command, cwd=folder, env=given, capture_output=True, check=False, timeout=300)
+    return verdicts.history(folder / "rows.json")
+
+
 def test_a_test_that_kills_its_worker_has_failed(tmp_path: Path) -> None:
-    (tmp_path / "test_crash.py").write_text("import os\ndef test_crash(): os._exit(0)")
-    command = [sys.executable, "-m", "pytest", "-p", "conftest", "--numprocesses=1", "test_crash.py"]
-    found = {"PYTHONPATH": f"{TOP}/tests:{TOP}/tests/lab:{TOP}/tests/acceptance", "RESILIENCE_VERDICTS": "rows.json"}
-    subprocess.run(command, cwd=tmp_path, env=os.environ | found, capture_output=True, check=False, timeout=300)
-    assert {row["verdict"] for row in verdicts.history(tmp_path / "rows.json")} == {"failed"}
+    rows = run(tmp_path, "import os\ndef test_crash(): os._exit(0)", "--numprocesses=1")
+    assert {row["verdict"] for row in rows} == {"failed"}
+
+
+HALF_PROVEN = """
+import pytest, verdicts
+PASSED = "adopt[a] undo[a] adopt[b] alone[1]"
+verdicts.of_checkout = lambda: [{"test": f"test_it.py::test_{name}", "verdict": "passed"} for name in PASSED.split()]
+@pytest.fixture(scope="module", params="ab")
+def site(request): pass
+def test_adopt(site): pass
+def test_undo(site): pass
+@pytest.mark.parametrize("number", [1, 2])
+def test_alone(number): pass
+"""
+
+
+def test_a_run_continues_with_the_first_test_that_shares_a_fixture_with_an_unproven_one(tmp_path: Path) -> None:
+    ran = [row["test"].removeprefix("test_it.py::test_") for row in run(tmp_path, HALF_PROVEN, "--unproven")]
+    assert ran == ["adopt[b]", "alone[2]", "undo[b]"]
 
 
 @pytest.mark.parametrize(("changed", "dirty"), [(verdicts.PLACE, False), ("site.yml", True)])
