@@ -90,9 +90,11 @@ $(filter-out $(DRILLED),$(LAB_TESTS)): lab-test-%: setup
 ONLY ?=
 # UNPROVEN=1 leaves out the tests that have passed on the present files of the product.
 UNPROVEN ?=
+# Two files run at a time, except with JOBS=1, or on a given RESILIENCE_LAB.
+WORKERS = $(if $(filter 1,$(JOBS))$(filter-out file,$(origin RESILIENCE_LAB)),0,2)
 
 acceptance: setup ## Run the tests that take too long for CI (hours), and add their verdicts to records/acceptance.json. ONLY="drills or plans": some of them
 	scripts/debian_packages.sh $(SERVERS) $(MONITORING)
 	command -v npm >/dev/null || scripts/debian_packages.sh npm
 	$(IN_VENV) RESILIENCE_VERDICTS=$(CURDIR)/records/acceptance.json pytest -m acceptance tests/acceptance tests/unit --verbose \
-	  --numprocesses 2 --dist loadfile --no-loadscope-reorder $(if $(UNPROVEN),--unproven) $(if $(ONLY),-k '$(ONLY)') </dev/null
+	  --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder $(if $(UNPROVEN),--unproven) $(if $(ONLY),-k '$(ONLY)') </dev/null
