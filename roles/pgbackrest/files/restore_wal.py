@@ -20,6 +20,7 @@ and that an operator has copied to this host. Exit codes:
 A standby repeats its request, and can also get missing WAL by streaming. So ``--lenient`` returns 1 instead of 255.
 It asks each repository by itself, so that one without an answer hides no file of another one, see :class:`Search`.
 A standby that starts does not get the history of a timeline that the primary does not have, see :func:`judge`.
+No standby gets the segment in which the primary has left a timeline, see :func:`is_left_by_primary`.
 
 Replay waits for this program, on a standby at each segment. So it must start fast: Python does not load ``site``, and
 rarely needed modules are imported late.
@@ -256,9 +257,48 @@ def fetch_for_standby(request: Request) -> tuple[int, str]:
     if SEGMENT.match(request.name):
         withhold_superseded(request)
     answer = Search(request, request.name, request.path).run()
+    # Only replay uses this name. pg_rewind needs the WAL after a fork.
+    if answer == GOT and request.path.endswith("RECOVERYXLOG") and is_left_by_primary(request):
+        say(f"this standby streams {request.name}, because the primary has left that timeline within this segment")
+        remove(request.path)
+        return END, "the segment goes on after a fork"
     if answer != GOT and take_received(request):
         return GOT, "received"
     return answer, f"no repository answers, so it is unknown whether the archive has {request.name}"
+
+
+def is_left_by_primary(request: Request) -> bool:
+    """Whether the primary's history leaves the timeline of this fetched segment within the segment.
+
+    PostgreSQL takes such a segment while the archive lacks that of the new timeline, and replays it past the fork.
+    Then it can never follow the primary. Without a primary, the segment may be the only source of earlier commits.
+    """
+    if not SEGMENT.match(request.name):
+        return False
+    timeline, size = int(request.name[:8], 16), os.path.getsize(request.path)
+    high, number = int(request.name[8:16], 16), int(request.name[16:], 16)
+
+    def forks_here(history: str) -> bool:
+        return any((one, low // size) == (high, number) for one, low in positions(rf"(?:^|\|){timeline}\t", history))
+
+    try:
+        # Only a fork that this standby knows is worth a question to another host.
+        if not any(map(forks_here, later_histories(os.path.dirname(request.path), timeline))):
+            return False
+        current = int(ask_primary("IDENTIFY_SYSTEM").split("|")[1])
+        return current > timeline and forks_here(ask_primary(f"TIMELINE_HISTORY {current}"))
+    except (OSError, ValueError, IndexError, subprocess.SubprocessError) as error:
+        say(f"this standby may replay {request.name} past a fork, because no primary reports its timeline: {error}")
+        return False
+
+
+def later_histories(folder: str, timeline: int) -> list[str]:
+    found = []
+    for name in os.listdir(folder or "."):
+        if HISTORY.match(name) and int(name[:8], 16) > timeline:
+            with open(os.path.join(folder, name), encoding="utf-8", errors="replace") as file:
+                found.append(file.read())
+    return found
 
 
 def withhold_superseded(request: Request) -> None:

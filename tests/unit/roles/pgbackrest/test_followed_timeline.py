@@ -193,3 +193,31 @@ def test_a_later_primary_does_not_archive_the_half_segment_that_it_had_as_standb
     members.c.sql("ALTER SYSTEM SET wal_keep_size = 0")
     until(lambda: bool(members.c.sql("SELECT pg_reload_conf(), pg_switch_wal(); CHECKPOINT")) and not half.exists())
     assert archived.read_bytes() == whole
+
+
+def fork_before_the_end_of_an_archived_segment(members: Members) -> None:
+    """``c`` is off. The old primary archives its last segment, and the new one has not yet archived its first."""
+    members.c.stop()
+    members.a.write("before the fork")
+    until(lambda: members.b.sql("SELECT count(*) FROM written WHERE text = 'before the fork'") == "1")
+    last = members.archive / members.a.sql("SELECT pg_walfile_name(pg_current_wal_lsn())")
+    members.b.control("promote")
+    members.a.write("abandoned", segments=1)
+    until(lambda: last.exists() and (members.archive / "00000002.history").exists())
+    members.a.stop()
+
+
+def test_a_standby_does_not_replay_what_the_old_primary_archived_after_the_fork(members: Members) -> None:
+    fork_before_the_end_of_an_archived_segment(members)
+    members.b.write("after the fork")
+    members.start_standby(members.c)
+    told = "SELECT string_agg(text, ', ') FROM written WHERE text ~ 'fork|abandoned'"
+    until(lambda: members.c.sql(told) not in ("", "before the fork"))
+    assert members.c.sql(told) == "before the fork, after the fork"
+
+
+def test_without_a_primary_that_segment_still_brings_the_rows_from_before_the_fork(members: Members) -> None:
+    fork_before_the_end_of_an_archived_segment(members)
+    members.b.stop("immediate")
+    members.start_standby(members.c)
+    until(lambda: members.c.sql("SELECT count(*) FROM written WHERE text = 'before the fork'") == "1")
