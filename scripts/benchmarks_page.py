@@ -42,6 +42,13 @@ SHOWN = {
     "restore_5gb_from_store": ("repo2_restore_5gb_seconds",),
     "verify_standard_1gb": ("verify_standard_1gb_seconds",),
 }
+PLAYBOOKS, GIGABYTES, CLUSTERS = ("backup", "verify", "restore_table", "restore"), (1, 3, 10), (10, 100)
+#: The other figures that this page and README.md show. They have no peer.
+ALONE = {
+    **{f"growth_{size}gb": tuple(f"growth_{name}_{size}gb_seconds" for name in PLAYBOOKS) for size in GIGABYTES},
+    **{f"fleet_status_{size}": (f"fleet_status_{size}_seconds",) for size in CLUSTERS},
+    "first_drill": ("first_drill_outage_seconds",),
+}
 IN_README = ("fast_failover", "patroni_switchover")
 README_TABLE = re.compile(r"(?<=<!-- Written by `make bench` -->\n\n)(\|.*\n)+")
 
@@ -60,12 +67,22 @@ those of the worst round. [How a recovery is measured](measuring.md).
 No loss in *n* rounds means only that the rate of loss is below 3/*n*, with 95 % confidence. All hosts shared one
 kernel and one disk, without network latency. So your figures will differ: run the drills on your own hosts.
 
+## How the cost grows
+
+The time from the start of a playbook to its end, on one host with a bucket. The rows compress to an eighth. `backup`
+takes a full backup, and `restore_table` brings back 100,000 rows. `restore` copies unchanged files from the old data,
+and ends with a new backup; clients write before that.
+
+{growth}
+Each cluster of a fleet has two members, and each tenth cluster has a fault. All hosts share the control node's cores.
+
+{fleets}
 ## Where the figures come from
 
 The [proof](proof.md) says which figures are of this version. [benchmarks.json](benchmarks.json) has every sample, and
 many more figures. If a command has `BUSY=1`, other work ran beside it.
 
-| figure | measured at (UTC) | product | by |
+| measurement | measured at (UTC) | product | by |
 |---|---|---|---|
 {origins}
 {remarks}"""
@@ -89,12 +106,35 @@ def rows_of(content: t.Mapping[str, t.Any], measurements: t.Iterable[str]) -> li
 
 def page(content: t.Mapping[str, t.Any]) -> str:
     rows, known = rows_of(content, SHOWN), content["remarks"]
-    origins = (
-        f"| `{row['id']}` | {row['measured_at']} | {row.get('product') or 'not recorded'} | `{row['command']}` |"
-        for row in rows
+    by_id = {row["id"]: row for row in content["results"]}
+    origins = (origin(name, by_id[first]) for name, (first, *_more) in (SHOWN | ALONE).items() if first in by_id)
+    growth = {name: [by_id.get(f"growth_{name}_{size}gb_seconds") for size in GIGABYTES] for name in PLAYBOOKS}
+    fleets = {"fleet_status": [by_id.get(f"fleet_status_{size}_seconds") for size in CLUSTERS]}
+    return PAGE.format(
+        **content["machine"],
+        table=table(rows),
+        growth=by_size([f"{size} GB" for size in GIGABYTES], growth),
+        fleets=by_size([f"{size} clusters" for size in CLUSTERS], fleets),
+        origins="\n".join(origins),
+        remarks="".join(f"\n`{row['id']}`: {known[row['id']]}\n" for row in rows if row["id"] in known),
     )
-    remarks = "".join(f"\n`{row['id']}`: {known[row['id']]}\n" for row in rows if row["id"] in known)
-    return PAGE.format(**content["machine"], table=table(rows), origins="\n".join(origins), remarks=remarks)
+
+
+def origin(name: str, row: Row) -> str:
+    return f"| `{name}` | {row['measured_at']} | {row.get('product') or 'not recorded'} | `{row['command']}` |"
+
+
+def by_size(sizes: t.Sequence[str], playbooks: t.Mapping[str, t.Sequence[Row | None]]) -> str:
+    lines = [["playbook", *sizes], ["---", *["--:"] * len(sizes)]]
+    lines += [[f"`{name}`", *map(cell, rows)] for name, rows in playbooks.items()]
+    return "".join(f"| {' | '.join(cells)} |\n" for cells in lines)
+
+
+def cell(row: Row | None) -> str:
+    if row is None:
+        return "not measured"
+    judged = "" if row["reach"] is None else f"; {target(row)}"
+    return f"{told(row, row)} (n = {row['n']}{judged})"
 
 
 def table(rows: t.Iterable[Row]) -> str:

@@ -35,6 +35,7 @@ HELPERS = ("repo-a", "observer")
 NAMES = (
     "one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure", "growing", "six",
     "shared", "damaged", "hand", "patroni", "repmgr", "pgautofailover", "drilled", "killed", "drilled2", "drilled3",
+    "sized",
 )  # fmt: skip
 RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600

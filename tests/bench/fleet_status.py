@@ -1,53 +1,56 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Time the playbook fleet_status on 100 real clusters. It must name ten faults, and pass the other 90 clusters."""
+"""Time the playbook fleet_status on real clusters. It must name each fault, and pass the other clusters."""
 
 from __future__ import annotations
 
+import contextlib
 import json
-import os
-import re
 import subprocess
 import sys
 import time
-from collections.abc import Sequence
 
+from labs import PLAYBOOK
 from rounds import TOP, Bench, Samples
 
 sys.path.insert(0, str(TOP / "tests" / "unit"))
 
-from real_fleet import FAULTS, Fault, real_fleet, write_inventory
+from real_fleet import FAULTS, Cluster, Fault, real_fleet, write_inventory
 
 
-def seconds(bench: Bench, size: int = 100, faults: Sequence[Fault] = FAULTS) -> Samples:
-    inventory = bench.folder / "fleet.yml"
-    command = [str(TOP / ".venv/bin/ansible-playbook"), "-i", str(inventory), "fraiseql.resilience.fleet_status"]
-    command += ["-e", f"resilience_evidence_directory={bench.folder}"]
-    with real_fleet(size) as clusters, (bench.folder / "fleet.log").open("w") as log:
-        assert len({one.sql("b", "SELECT system_identifier FROM pg_control_system()") for one in clusters}) == size
-        faulty = dict(zip(clusters[:: -size // len(faults)], faults, strict=True))
-        for one, fault in faulty.items():
+class Fleet:
+    """This many clusters. Each tenth has a fault."""
+
+    def __init__(self, size: int) -> None:
+        self._size, self._stack = size, contextlib.ExitStack()
+        self._faulty: dict[Cluster, Fault] = {}
+
+    def make(self, bench: Bench) -> None:
+        clusters = self._stack.enter_context(real_fleet(self._size))
+        identifiers = {one.sql("b", "SELECT system_identifier FROM pg_control_system()") for one in clusters}
+        assert len(identifiers) == self._size
+        self._faulty = dict(zip(clusters[::-10], FAULTS, strict=False))
+        for one, fault in self._faulty.items():
             fault.plant(one)
-        write_inventory(inventory, clusters)
-        begin, before = time.monotonic(), cpu_of_children()
-        subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, stdout=log, stderr=log, check=False)
-        took, cpu = time.monotonic() - begin, cpu_of_children() - before
-        times = re.findall(r"(\d+)m([\d.]+)s", (clusters[0].folder.parent / "times").read_text())
-    hosts = sum(60 * int(minutes) + float(rest) for minutes, rest in times)
-    summary = json.loads((bench.folder / "fleet-status.json").read_text())
-    assert summary["counts"]["passed"] == size - len(faults), f"after {took:.0f} s: {summary['needs_attention']}"
-    first = {one["cluster"]: one for one in summary["clusters"][: len(faults)]}
-    for one, fault in faulty.items():
-        assert first[one.name]["attention"] == fault.attention, first[one.name]
-        assert fault.check in [finding["name"] for finding in first[one.name]["findings"]], first[one.name]
-    return {
-        "fleet_status_100_seconds": took,
-        "fleet_status_100_control_cpu_seconds": cpu - hosts,
-        "fleet_status_100_hosts_cpu_seconds": hosts,
-    }
+        write_inventory(bench.folder / "fleet.yml", clusters)
 
+    def remove(self, _bench: Bench) -> None:
+        self._stack.close()
 
-def cpu_of_children() -> float:
-    times = os.times()
-    return times.children_user + times.children_system
+    def round(self, bench: Bench) -> Samples:
+        command = [PLAYBOOK, "-i", bench.folder / "fleet.yml", "fraiseql.resilience.fleet_status"]
+        command += ["-e", f"resilience_evidence_directory={bench.folder}"]
+        written = bench.folder / "fleet-status.json"
+        written.unlink(missing_ok=True)
+        with (bench.folder / "fleet.log").open("w") as log:
+            begin = time.monotonic()
+            subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, stdout=log, stderr=log, check=False)
+            took = time.monotonic() - begin
+        summary = json.loads(written.read_text())
+        assert summary["counts"]["passed"] == self._size - len(self._faulty), summary["needs_attention"]
+        first = {one["cluster"]: one for one in summary["clusters"][: len(self._faulty)]}
+        for one, fault in self._faulty.items():
+            assert first[one.name]["attention"] == fault.attention, first[one.name]
+            assert fault.check in [finding["name"] for finding in first[one.name]["findings"]], first[one.name]
+        return {f"fleet_status_{self._size}_seconds": took}

@@ -304,10 +304,6 @@ def restore(bench: Bench) -> Samples:
     return {"pitr_1gb_seconds": restored(bench, 1)}
 
 
-def restore_from_store(bench: Bench) -> Samples:
-    return {"repo2_restore_1gb_seconds": restored(bench, 2)}
-
-
 def restore_5gb_from_store(bench: Bench) -> Samples:
     return {"repo2_restore_5gb_seconds": restored(bench, 2)}
 
@@ -316,11 +312,7 @@ def restore_5gb_in_place(bench: Bench) -> Samples:
     return {"repo2_restore_5gb_in_place_seconds": restored(bench, 2, keep=False)}
 
 
-def restore_5gb_fetched(bench: Bench) -> Samples:
-    return {"repo2_restore_5gb_fetched_seconds": restored(bench, 2, reuse=False)}
-
-
-def restored(bench: Bench, repo: int, *, keep: bool = True, reuse: bool = True) -> float:
+def restored(bench: Bench, repo: int, *, keep: bool = True) -> float:
     """Restore to an LSN before a mistake, as an operator does. The playbook's own probe is the client."""
     lab = bench.lab
     # Flush the data of the previous round, so that this round does not wait for it.
@@ -336,7 +328,6 @@ def restored(bench: Bench, repo: int, *, keep: bool = True, reuse: bool = True) 
         "resilience_restore_exclusive": True,
         "resilience_restore_repo": repo,
         "resilience_restore_keep": keep,
-        "resilience_restore_reuse": reuse,
     }
     _said, begin = bench.play("restore", "-e", json.dumps(wanted))
     report, _attempts = bench.report()
@@ -351,17 +342,8 @@ def raw_restore(bench: Bench) -> Samples:
     return {"pitr_1gb_seconds": raw_restored(bench, 1)}
 
 
-def raw_restore_from_store(bench: Bench) -> Samples:
-    return {"repo2_restore_1gb_seconds": raw_restored(bench, 2)}
-
-
 def raw_restore_5gb_from_store(bench: Bench) -> Samples:
     return {"repo2_restore_5gb_seconds": raw_restored(bench, 2)}
-
-
-def restore_5gb_reused(bench: Bench) -> Samples:
-    """The default restore, for comparison with one that copies nothing from the old data."""
-    return {"repo2_restore_5gb_fetched_seconds": restored(bench, 2)}
 
 
 def raw_restore_5gb_in_place(bench: Bench) -> Samples:

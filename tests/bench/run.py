@@ -36,10 +36,12 @@ import execution_environment
 import exposure
 import fast_failover
 import fired
+import first_drill
 import first_response
 import fleet_status
 import forecast_error
 import green_faults
+import growth
 import kills
 import linter
 import marked
@@ -91,6 +93,10 @@ class Measurement:
     here: bool = False
 
 
+def on_own_site(site: fleet_status.Fleet | growth.Site) -> Measurement:
+    return Measurement(ours=site.round, before=site.make, after=site.remove, here=True)
+
+
 TPS = backup_tps.Site()
 
 #: In this order, each measurement leaves a healthy lab for the next one. At the end, Patroni's cluster replaces ours.
@@ -130,14 +136,6 @@ MEASUREMENTS = {
         after=verify_standard.remove,
         here=True,
     ),
-    "verify_standard_5gb": Measurement(
-        ours=verify_standard.ours(5),
-        reference=verify_standard.by_hand(5),
-        before=verify_standard.sized(5),
-        after=verify_standard.remove,
-        rounds=3,
-        here=True,
-    ),
     "sabotage": Measurement(ours=marked.SABOTAGES.passed, reference=marked.SABOTAGES.total, rounds=1, here=True),
     "attacks": Measurement(ours=marked.ATTACKS.passed, reference=marked.ATTACKS.total, rounds=1, here=True),
     "backup_tps": Measurement(ours=TPS.overhead, reference=TPS.noise, before=TPS.make, after=TPS.remove, here=True),
@@ -153,7 +151,9 @@ MEASUREMENTS = {
     "health": Measurement(ours=answering.agent, reference=answering.patroni, here=True),
     "member_cpu": Measurement(ours=member_cpu.highest, rounds=3),
     "misspelt": Measurement(ours=misspelt.refused, reference=misspelt.total, rounds=1, here=True),
-    "fleet_status": Measurement(ours=fleet_status.seconds, rounds=1, here=True),
+    **{f"fleet_status_{size}": on_own_site(fleet_status.Fleet(size)) for size in (10, 100)},
+    **{f"growth_{size}gb": on_own_site(growth.Site(size)) for size in (1, 3, 10)},
+    "first_drill": Measurement(ours=first_drill.drilled, rounds=1, here=True),
     "newcomer": Measurement(ours=newcomer.seconds, rounds=3, here=True),
     "ci": Measurement(ours=ci.minutes, reference=ci.loop, rounds=1, here=True),
     "contradictions": Measurement(ours=continuity_plans.found, reference=continuity_plans.total, rounds=1, here=True),
@@ -176,17 +176,11 @@ MEASUREMENTS = {
         ours=one_table.by_playbook, reference=one_table.by_hand, before=one_table.make, after=one_table.remove
     ),
     "table_kinds": Measurement(ours=marked.TABLES.passed, reference=marked.TABLES.total, rounds=1, here=True),
-    "restore_from_store": Measurement(
-        ours=rounds.restore_from_store, reference=rounds.raw_restore_from_store, before=rounds.sized(1), rounds=10
-    ),
     "restore_5gb_from_store": Measurement(
         ours=rounds.restore_5gb_from_store,
         reference=rounds.raw_restore_5gb_from_store,
         before=rounds.sized(5),
         rounds=10,
-    ),
-    "restore_5gb_fetched": Measurement(
-        ours=rounds.restore_5gb_fetched, reference=rounds.restore_5gb_reused, before=rounds.sized(5)
     ),
     "restore_5gb_in_place": Measurement(
         ours=rounds.restore_5gb_in_place, reference=rounds.raw_restore_5gb_in_place, before=rounds.sized(5)

@@ -133,7 +133,7 @@ def by_hand(gibibytes: int) -> t.Callable[[t.Any], Samples]:
 
 
 def figure(gibibytes: int) -> str:
-    return {1: "verify_standard_1gb_seconds", 5: "verify_standard_5gb_seconds"}[gibibytes]
+    return f"verify_standard_{gibibytes}gb_seconds"
 
 
 def demand_passed(answer: t.Mapping[str, t.Any], target: str) -> None:

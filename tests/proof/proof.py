@@ -23,6 +23,7 @@ import results
 import saved_lab
 import standing
 import verdicts
+from benchmarks_page import ALONE
 from labs import TOP
 from standing import Standing
 
@@ -119,7 +120,10 @@ def soak(tests: t.Sequence[str]) -> None:
 
 
 def measure(names: t.Sequence[str]) -> None:
-    """Each engine gets a new lab, and so does the measurement after a failed one."""
+    """Each engine gets a new lab, and so does the measurement after a failed one. The others bring their own hosts."""
+    for name in (name for name in names if name in ALONE):
+        make("figures", ["bench", f"ONLY={name}"])
+    names = [name for name in names if name not in ALONE]
     peer = ["patroni"] if set(names) & set(BEFORE_PEER) else []
     manual = [name for name in names if name not in WITH_PATRONI] + peer
     for engine, own in (("patroni", [name for name in names if name in WITH_PATRONI]), ("manual", manual)):

@@ -10,10 +10,12 @@ import typing as t
 from dataclasses import dataclass
 
 import verdicts
-from benchmarks_page import SHOWN, Row, target, told
+from benchmarks_page import ALONE, SHOWN, Row, target, told
 
 #: Steps in a row without a finding.
 SOAK_STEPS = 300
+#: Rounds of each time. A single drill is only pictured.
+ROUNDS, PICTURED = 5, "first_drill_outage_seconds"
 
 PAGE = """\
 # Proof
@@ -29,7 +31,7 @@ and `roles`; a result for other files does not count. To repeat it, run `make pr
 |---|---|
 | acceptance tests, with the killed operations | {passed} of {tests} passed |
 | [soak](soak.md) | {steps} of {wanted} steps in a row without a finding |
-| [figures beside their peers](benchmarks.md) | {measured} of {shown} measurements |
+| [figures of the benchmark page](benchmarks.md) | {measured} of {shown} measurements |
 
 ## Failures
 
@@ -76,9 +78,13 @@ class Standing:
 
     @property
     def unmeasured(self) -> list[str]:
-        """The measurements of the benchmark page that lack a figure or its peer."""
-        compared = {row["id"] for row in self.own(self.figures) if row["reference"]}
-        return [name for name, figures in SHOWN.items() if not compared.issuperset(figures)]
+        """The measurements of the benchmark page that lack a sound figure, or its peer."""
+        rows = {row["id"]: row for row in self.own(self.figures) if is_sound(row)}
+        return [
+            name
+            for name, figures in (SHOWN | ALONE).items()
+            if not all(figure in rows and (name in ALONE or rows[figure]["reference"]) for figure in figures)
+        ]
 
     @property
     def is_complete(self) -> bool:
@@ -93,6 +99,12 @@ class Standing:
         return [row for row in rows if row.get("product") == self.product]
 
 
+def is_sound(row: Row) -> bool:
+    """Whether a figure and its peer have enough rounds, on an idle machine."""
+    rounds = min(row["n"], (row["reference"] or row)["n"])
+    return "BUSY=1" not in row["command"] and (rounds >= ROUNDS or row["id"] == PICTURED)
+
+
 def page(now: Standing) -> str:
     own = now.own(now.figures)
     files = collections.Counter(test.partition("::")[0] for test in now.unproven)
@@ -103,8 +115,8 @@ def page(now: Standing) -> str:
         tests=len(now.tests),
         steps=now.soak_steps,
         wanted=SOAK_STEPS,
-        measured=len(SHOWN) - len(now.unmeasured),
-        shown=len(SHOWN),
+        measured=len(SHOWN | ALONE) - len(now.unmeasured),
+        shown=len(SHOWN | ALONE),
         failures="\n".join(f"- {one}" for one in failures(now)) or "None.",
         figures=figure_table(own),
         misses=figure_table([row for row in now.figures if row not in own and row["reached"] is False]),

@@ -23,12 +23,9 @@ import local_port
 import yaml
 from tls_server import PROGRAMS, certificate, run
 
-#: The Python of a cluster's hosts. The shell's ``times`` records the CPU time that real hosts would spend themselves.
+#: The Python of a cluster's hosts. It sees that cluster's own /etc.
 PYTHON = """#!/bin/sh
-unshare --mount sh -c 'mount -t overlay etc -o lowerdir={0}/etc:/etc /etc && exec /usr/bin/python3 "$@"' - "$@"
-rc=$?
-times >> {0}/../times
-exit $rc
+exec unshare --mount sh -c 'mount -t overlay etc -o lowerdir={0}/etc:/etc /etc && exec /usr/bin/python3 "$@"' - "$@"
 """
 
 

@@ -9,6 +9,7 @@ import typing as t
 from pathlib import Path
 
 import results
+from benchmarks_page import ALONE
 
 NOW, COMMAND = "2026-11-23T12:00:00Z", "make bench"
 
@@ -92,4 +93,5 @@ def test_every_figure_has_a_measurement() -> None:
     takers = [path for path in sorted(folder.glob("*.py")) if path.name != "results.py"]
     rounds = "".join(path.read_text(encoding="utf-8") for path in takers)
     rounds += (folder.parent / "proof" / "proof.py").read_text(encoding="utf-8")
-    assert [figure.id for figure in results.FIGURES if f'"{figure.id}"' not in rounds] == []
+    by_size = {figure for figures in ALONE.values() for figure in figures}
+    assert {figure.id for figure in results.FIGURES if f'"{figure.id}"' not in rounds} <= by_size

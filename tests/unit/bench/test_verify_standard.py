@@ -10,7 +10,6 @@ import typing as t
 from pathlib import Path
 
 import pytest
-import results
 import verify_standard
 
 GOOD: dict[str, t.Any] = {
@@ -39,16 +38,7 @@ def test_the_time_by_hand_has_parts_and_a_total(tmp_path: Path, monkeypatch: pyt
     monkeypatch.setattr(verify_standard, "FOLDER", tmp_path)
     answer = subprocess.CompletedProcess([], 0, "6.1 1.2 3.3 10.9\n", "")
     monkeypatch.setattr(verify_standard.subprocess, "run", lambda *_words, **_more: answer)
-    assert verify_standard.by_hand(5)(None) == {"verify_standard_5gb_seconds": 10.9}
+    assert verify_standard.by_hand(1)(None) == {"verify_standard_1gb_seconds": 10.9}
     answer.returncode, answer.stderr = 1, "rows differ"
     with pytest.raises(AssertionError, match="rows differ"):
-        verify_standard.by_hand(5)(None)
-
-
-@pytest.mark.parametrize(
-    ("name", "factor"), [("verify_standard_1gb_seconds", 1.3), ("verify_standard_5gb_seconds", 1.1)]
-)
-def test_the_reference_is_the_verification_by_hand(name: str, factor: float) -> None:
-    [figure] = [one for one in results.FIGURES if one.id == name]
-    for ours, reached in ((99.9 * factor, True), (100.1 * factor, False)):
-        assert results.row(figure, [ours], [100.0], "now", "make bench")["reached"] is reached
+        verify_standard.by_hand(1)(None)

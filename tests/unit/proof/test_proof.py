@@ -32,6 +32,7 @@ def test_a_run_is_on_record_before_it_ends_and_one_failed_command_fails_it(runs:
     [
         ("", ""),
         ("restore", "new restore new"),
+        ("restore growth_1gb", "growth_1gb new restore new"),
         ("patroni_switchover host_lost restore", "new patroni_switchover new host_lost new restore patroni new"),
     ],
 )
@@ -41,7 +42,7 @@ def test_a_measurement_never_gets_the_lab_of_another_engine_or_of_a_failure(
     done: list[str] = []
 
     def make(_part: str, command: list[str]) -> bool:
-        done.append("new" if command[0] == "lab-down" else command[2].removeprefix("ONLY="))
+        done.append("new" if command[0] == "lab-down" else " ".join(command).partition("ONLY=")[2].split()[0])
         return done[-1] != "host_lost"
 
     monkeypatch.setattr(proof, "make", make)

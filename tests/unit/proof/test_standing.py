@@ -11,18 +11,20 @@ from dataclasses import replace
 import pytest
 import results
 import standing
-from benchmarks_page import SHOWN
+from benchmarks_page import ALONE, SHOWN
 from standing import Standing
 
-ONES = {figure: [1.0] for figures in SHOWN.values() for figure in figures}
+ONES = {figure: [1.0] * 5 for figures in (SHOWN | ALONE).values() for figure in figures}
 
 
 def verdict(test: str, outcome: str = "passed", product: str = "this") -> dict[str, str]:
     return {"test": test, "verdict": outcome, "product": product, "date": "today"}
 
 
-def figures(product: str, peers: results.Series) -> list[dict[str, t.Any]]:
-    return results.updated({}, ONES, peers, {}, "today", "make bench", product)["results"]
+def figures(
+    product: str, peers: results.Series, ours: results.Series = ONES, command: str = "make bench"
+) -> list[dict[str, t.Any]]:
+    return results.updated({}, ours, peers, {}, "today", command, product)["results"]
 
 
 ONE, TWO = verdict("a.py::one"), verdict("b.py::two")
@@ -47,6 +49,9 @@ def test_a_missed_figure_is_stated_and_the_proof_is_complete() -> None:
         {"figures": figures("earlier", ONES)},
         {"figures": figures("this", {})},
         {"figures": figures("this", ONES)[1:]},
+        {"figures": figures("this", ONES, command="make bench BUSY=1")},
+        {"figures": figures("this", ONES | {"pitr_1gb_seconds": [1.0] * 4})},
+        {"figures": figures("this", ONES, ONES | {"growth_verify_10gb_seconds": [1.0] * 4})},
     ],
 )
 def test_a_proof_is_not_complete(change: dict[str, t.Any]) -> None:
