@@ -14,7 +14,7 @@ import subprocess
 import sys
 import time
 import typing as t
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 
 import outside
@@ -39,13 +39,12 @@ DUE = "grep -oP '\"due\": *\\K[0-9.]+' /var/lib/fraiseql-resilience-configuratio
 
 @dataclass(frozen=True)
 class Seed:
-    """A bad change: variables of the run, or words that replace others in a file of the collection."""
+    """A bad change in a file of the collection. test_bad_changes.py tries bad variables."""
 
     #: What the playbook must say about it.
     words: str
-    variables: dict[str, t.Any] = field(default_factory=dict)
     #: File in ``roles``, the text to replace, and the new text.
-    edits: tuple[tuple[str, str, str], ...] = ()
+    edits: tuple[tuple[str, str, str], ...]
 
 
 #: The first rule of pg_hba.conf that applies to a login decides.
@@ -58,10 +57,7 @@ UNCHECKED = ("gateway/tasks/configure.yml", "validate: /usr/local/lib/fraiseql-r
 WRONG_POOL = ("gateway/templates/pgbouncer.ini.j2", "pool_mode = transaction", "pool_mode = transactional")
 #: The containers of the lab have one clock.
 STARTED = "SELECT extract(epoch FROM pg_postmaster_start_time())"
-#: test_bad_changes.py tries many more variables.
 SEEDS = {
-    "wrong_value": Seed("invalid value for parameter", {"postgresql_settings": {"work_mem": "64 MegaBytes"}}),
-    "standby_too_small": Seed("max_connections decreases", {"postgresql_max_connections": 150}),
     "applications_locked_out": Seed("applications cannot log in", edits=(LOCKED_OUT,)),
     "wrong_pool_mode": Seed("keeps its old content", edits=(WRONG_POOL,)),
     "wrong_pool_mode_unchecked": Seed("PgBouncer uses", edits=(WRONG_POOL, UNCHECKED)),
@@ -131,9 +127,8 @@ def test_a_bad_change_is_undone_on_every_host(
 ) -> None:
     seed = SEEDS[name]
     before = configurations(lab)
-    if seed.edits:
-        edited(seed.edits)
-    played = configure(lab, tmp_path / "evidence", **seed.variables)
+    edited(seed.edits)
+    played = configure(lab, tmp_path / "evidence")
     assert played.rc != 0
     assert seed.words in played.said, played.said
     assert configurations(lab) == before

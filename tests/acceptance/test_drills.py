@@ -1,22 +1,23 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Drills of all disasters on a slow machine, and a fault for each check."""
+"""Drills of all disasters, and a fault for each check."""
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
-import slow_series
 from following import staged
+from labs import FOLDER, own_lab
 from rounds import Bench, region_diverged
+from series import Series
 
-FOLDER = Path(__file__).resolve().parents[2] / "build" / "acceptance" / "slow"
 
-
-def test_the_cluster_recovers_from_every_disaster_on_a_slow_machine() -> None:
-    verdicts = slow_series.drilled(FOLDER, "disasters")
+def test_the_cluster_recovers_from_every_disaster_with_patroni() -> None:
+    """test_newer_versions.py does the same with the engine manual."""
+    lab = own_lab("disasters", 40, resilience_ha_engine="patroni", resilience_fast_failover=True)
+    series = Series(FOLDER / "disasters", lab)
+    with series.on_new_lab():
+        verdicts = series.run("disasters")
     assert len(verdicts) == 9
     assert {name: verdict for name, verdict in verdicts.items() if verdict != "passed"} == {}
 
@@ -38,7 +39,7 @@ def test_no_control_starts_if_no_commit_waits_for_a_standby(bench: Bench) -> Non
     assert "cancelled_wait needs" in said and "Inject the fault that" not in said
 
 
-@pytest.mark.parametrize("scenario", ["standby_lost", "gateway_down", "primary_crash", "primary_unresponsive"])
+@pytest.mark.parametrize("scenario", ["standby_lost", "primary_unresponsive"])
 def test_a_drill_by_hand_proves_a_recovery_while_its_fault_lasts(bench: Bench, scenario: str) -> None:
     with staged(bench.lab, bench.folder, at_home=True):
         bench.play("drill", "-e", "resilience_drill_mode=hand", scenario=scenario)

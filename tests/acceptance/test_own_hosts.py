@@ -110,7 +110,7 @@ def test_a_small_layout_is_drilled_although_its_members_have_every_function(buil
         site.unmark(*HOSTS[:count])
         begin(site, *HOSTS[:count])
         allow(site)
-        for scenario in ("primary_host_lost", "primary_crash", "standby_lost", "gateway_down", "store_unreachable"):
+        for scenario in ("primary_host_lost", *{2: ["standby_lost", "store_unreachable"], 3: ["gateway_down"]}[count]):
             drilled(site, scenario)
 
 

@@ -23,22 +23,13 @@ def newer_python() -> str:
     pytest.skip("no Python 3.12 or newer is installed")
 
 
-def sanity(**variables: str) -> None:
-    command = [TOP / "tests/sanity/run.sh"]
-    subprocess.run(
-        command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True, env={**os.environ, **variables}
-    )
-
-
 def test_ansible_lint_accepts_the_playbooks_that_only_start_others() -> None:
     command = ["ansible-lint", "--offline", "awx", "extensions/molecule"]
     subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True)
 
 
-def test_ansible_test_sanity_passes() -> None:
-    sanity()
-
-
-@pytest.mark.parametrize("core", ["2.20", "2.21"])
-def test_ansible_test_sanity_passes_with_a_newer_ansible_core(core: str) -> None:
-    sanity(CORE=core, PYTHON=newer_python())
+def test_all_of_ansible_test_sanity_passes_with_the_newest_ansible_core() -> None:
+    """`make sanity` tests the oldest one."""
+    environment = {**os.environ, "CORE": "2.21", "PYTHON": newer_python()}
+    command = [TOP / "tests/sanity/run.sh"]
+    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, timeout=3600, check=True, env=environment)

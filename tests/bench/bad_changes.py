@@ -6,7 +6,7 @@
 A change is survived if the playbook fails with the expected reason, and if all hosts then have their old files and
 settings, and clients write.
 
-    make acceptance ONLY=bad_change     all of them, about an hour; ONLY=no_tls: one of them
+    make acceptance ONLY=bad_change     all of them; ONLY=no_tls: one of them
     make bench ONLY=bad_changes         count the newest results
 
 The lab must have the inventory's configuration before.

@@ -41,6 +41,7 @@ class Series:
         :raises RoundFailed: the series ended without a summary.
         """
         places = ["--lab", str(self.folder / "lab"), "--evidence", str(self.folder / "evidence")]
+        places += ["--engine", self.lab.get("resilience_ha_engine", "manual")]
         series = [sys.executable, str(TOP / "scripts/drill_series.py"), *places, *scenarios, "--", *self._play()]
         before = self._summaries()
         subprocess.run([*within, *series], cwd=TOP, check=False)

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import sys
-from pathlib import Path
 
 from rounds import TOP, Bench, RoundFailed, Samples
 from series import Series
@@ -16,22 +15,16 @@ NAME, SUBNET = "slow", "198.19.16.0/20"
 
 
 def passed(bench: Bench) -> Samples:
-    """Return how many of the drills passed. On a busy machine, the other work gets half of the cores for itself."""
-    verdicts = drilled(bench.folder / "slow", "disasters", whole_cores=bench.busy)
-    return {"drill_series_slow": float(sum(verdict == "passed" for verdict in verdicts.values()))}
-
-
-def drilled(folder: Path, *scenarios: str, whole_cores: bool = False) -> dict[str, str]:
-    """Return the verdict of each drill, by its scenario.
+    """Return how many of the drills passed. On a busy machine, the other work gets half of the cores for itself.
 
     :raises RoundFailed: the machine was not slow enough, or the series ended without a summary.
     """
-    report = folder / "load.json"
+    report = bench.folder / "slow" / "load.json"
     report.unlink(missing_ok=True)
     load = [sys.executable, str(TOP / "tests/load/slow_machine.py"), "--lab", NAME, "--report", str(report)]
-    series = Series(folder, {"lab_name": NAME, "lab_subnet": SUBNET})
+    series = Series(report.parent, {"lab_name": NAME, "lab_subnet": SUBNET})
     with series.on_new_lab():
-        verdicts = series.run(*scenarios, within=[*load, *(["--whole-cores"] if whole_cores else []), "--"])
+        verdicts = series.run("disasters", within=[*load, *(["--whole-cores"] if bench.busy else []), "--"])
     if not report.exists():
         raise RoundFailed("the drills did not run on a slow machine; the reason is above")
-    return verdicts
+    return {"drill_series_slow": float(sum(verdict == "passed" for verdict in verdicts.values()))}
