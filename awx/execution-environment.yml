@@ -12,10 +12,13 @@ dependencies:
     package_pip: ansible-core>=2.19,<2.22
   ansible_runner:
     package_pip: ansible-runner>=2.4
-  galaxy: collections/requirements.yml
   exclude:
     all_from_collections:
       - community.crypto
+  galaxy:
+    collections:
+      - name: tarball/fraiseql-resilience-1.0.0.tar.gz
+        type: file
 additional_build_steps:
   prepend_base:
     - RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip openssh-client && apt-get clean
@@ -25,3 +28,6 @@ additional_build_steps:
     - RUN rm -rf /output/wheels/*
   append_final:
     - ENV ANSIBLE_PIPELINING=true ANSIBLE_CALLBACKS_ENABLED=fraiseql.resilience.recovery_clock
+additional_build_files:
+  - src: fraiseql-resilience-1.0.0.tar.gz
+    dest: tarball

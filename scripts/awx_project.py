@@ -140,11 +140,9 @@ def main() -> int:
 def project() -> dict[Path, str]:
     """Each file of the project template, with its content."""
     version = yaml.safe_load((TOP / "galaxy.yml").read_text(encoding="utf-8"))["version"]
-    wanted = {"collections": [{"name": "fraiseql.resilience", "version": f">={version}"}]}
     return {
         **{FOLDER / f"{name}.yml": wrapper(name) for name in playbooks()},
-        FOLDER / "collections" / "requirements.yml": written(wanted),
-        FOLDER / "execution-environment.yml": written(EXECUTION_ENVIRONMENT),
+        FOLDER / "execution-environment.yml": written(execution_environment(version)),
         FOLDER / "controller" / "objects.yml": written(objects()),
     }
 
@@ -161,14 +159,13 @@ def wrapper(name: str) -> str:
 
 
 #: For ansible-builder 3. AWX's own image has an ansible-core that is too old.
-EXECUTION_ENVIRONMENT: t.Final = {
+EXECUTION_ENVIRONMENT: t.Final[dict[str, t.Any]] = {
     "version": 3,
     "images": {"base_image": {"name": "docker.io/library/debian:trixie"}},
     "options": {"package_manager_path": "/usr/bin/apt-get", "skip_pip_install": True},
     "dependencies": {
         "ansible_core": {"package_pip": "ansible-core>=2.19,<2.22"},
         "ansible_runner": {"package_pip": "ansible-runner>=2.4"},
-        "galaxy": "collections/requirements.yml",
         # Only the lab uses this collection, and only with the Python package cryptography, which ansible-core brings.
         "exclude": {"all_from_collections": ["community.crypto"]},
     },
@@ -186,6 +183,20 @@ EXECUTION_ENVIRONMENT: t.Final = {
         "append_final": ["ENV ANSIBLE_PIPELINING=true ANSIBLE_CALLBACKS_ENABLED=fraiseql.resilience.recovery_clock"],
     },
 }
+
+
+def execution_environment(version: str) -> Plain:
+    """The image takes the collection from its tarball, which lies beside the definition.
+
+    The project has no collections/requirements.yml, because AWX would ask Galaxy for it at each synchronization.
+    """
+    tarball = f"fraiseql-resilience-{version}.tar.gz"
+    galaxy = {"collections": [{"name": f"tarball/{tarball}", "type": "file"}]}
+    return {
+        **EXECUTION_ENVIRONMENT,
+        "dependencies": {**EXECUTION_ENVIRONMENT["dependencies"], "galaxy": galaxy},
+        "additional_build_files": [{"src": tarball, "dest": "tarball"}],
+    }
 
 
 # the data for infra.aap_configuration --------------------------------------------------------------------------------

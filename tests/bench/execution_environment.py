@@ -10,6 +10,7 @@ from this checkout and from the PyPI package ansible.
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 import sysconfig
 import tempfile
@@ -44,9 +45,10 @@ def build(lab: Lab) -> None:
     needed = yaml.safe_load((TOP / "galaxy.yml").read_text(encoding="utf-8"))["dependencies"]
     with tempfile.TemporaryDirectory(prefix="ee-") as context:
         files = Path(context, "_build")
-        run(lab, PROGRAMS / "ansible-builder", "create", "-f", TOP / "awx/execution-environment.yml", "-c", context)
-        run(lab, PROGRAMS / "ansible-galaxy", "collection", "build", "--output-path", files, TOP)
-        sources = [{"name": path.name, "type": "file"} for path in files.glob("*.tar.gz")]
+        definition = shutil.copy(TOP / "awx/execution-environment.yml", context)
+        run(lab, PROGRAMS / "ansible-galaxy", "collection", "build", "--output-path", context, TOP)
+        run(lab, PROGRAMS / "ansible-builder", "create", "-f", definition, "-c", context)
+        sources = yaml.safe_load((files / "requirements.yml").read_text(encoding="utf-8"))["collections"]
         sources += [{"name": f"/mnt/{name.replace('.', '/')}", "type": "dir"} for name in needed]
         (files / "requirements.yml").write_text(yaml.safe_dump({"collections": sources}), encoding="utf-8")
         run(

@@ -5,8 +5,14 @@
 
 from __future__ import annotations
 
+import json
+import os
 import re
+import shutil
+import subprocess
+import sys
 import typing as t
+from pathlib import Path
 
 import pytest
 import yaml
@@ -33,6 +39,29 @@ MODULES: t.Final = {
 def test_the_project_template_is_current() -> None:
     files = {path: path.read_text(encoding="utf-8") for path in FOLDER.rglob("*") if path.is_file()}
     assert files == project(), "run scripts/awx_project.py"
+
+
+@pytest.mark.slow
+def test_the_image_gets_the_collection_from_its_tarball(tmp_path: Path) -> None:
+    """Runs the image's step that installs collections, without a container and without Galaxy."""
+
+    def run(folder: Path, program: str, *words: str) -> None:
+        own = {**os.environ, "ANSIBLE_HOME": str(tmp_path / "home"), "ANSIBLE_COLLECTIONS_SCAN_SYS_PATH": "false"}
+        argv = [str(Path(sys.executable).with_name(program)), *words]
+        ended = subprocess.run(argv, cwd=folder, env=own, check=False, capture_output=True, text=True, input="")
+        assert ended.returncode == 0, ended.stdout + ended.stderr
+
+    # Only the tarball's name matters, and that comes from galaxy.yml.
+    (tmp_path / "clone").mkdir()
+    for name in ("galaxy.yml", "README.md"):
+        shutil.copy(TOP / name, tmp_path / "clone")
+    awx = shutil.copytree(FOLDER, tmp_path / "awx")
+    run(awx, "ansible-galaxy", "collection", "build", "../clone")
+    run(awx, "ansible-builder", "create")
+    install = ("collection", "install", "--offline", "--no-deps", "-r", "requirements.yml", "-p", str(tmp_path))
+    run(awx / "context/_build", "ansible-galaxy", *install)
+    manifest = json.loads((tmp_path / "ansible_collections/fraiseql/resilience/MANIFEST.json").read_text())
+    assert manifest["collection_info"]["name"] == "resilience"
 
 
 def test_awx_lists_each_playbook_and_no_other_file() -> None:
