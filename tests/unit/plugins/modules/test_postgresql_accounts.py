@@ -14,10 +14,13 @@ import tempfile
 import typing as t
 from pathlib import Path
 
+import jinja2.nativetypes
 import pytest
+import yaml
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.accounts_rules import matches
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import command
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import CommandFailed
 from ansible_collections.fraiseql.resilience.plugins.modules.postgresql_accounts import act
 
 PROGRAMS = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
@@ -137,3 +140,24 @@ def test_a_password_is_hashed_like_in_postgresql(server: Server, password: str) 
     quoted = password.replace("'", "''")
     server.sql(f"SET password_encryption = 'scram-sha-256'; ALTER ROLE \"a-group\" PASSWORD '{quoted}'")
     assert matches(password, server.sql("SELECT rolpassword FROM pg_authid WHERE rolname = 'a-group'"))
+
+
+def test_the_roles_of_exporters_and_probe_read_no_row_no_password_and_no_file(server: Server) -> None:
+    """The roles are created as the role postgresql defines them."""
+    tasks = yaml.safe_load((Path(__file__).parents[4] / "roles/postgresql/tasks/accounts.yml").read_text())
+    [accounts] = [task["vars"]["__postgresql_accounts"] for task in tasks if "vars" in task]
+    names = {"resilience_monitor_user": "exporter", "resilience_probe_user": "writer", "resilience_probe_database": "w"}
+
+    def filled(value: t.Any) -> t.Any:
+        return jinja2.nativetypes.NativeTemplate(value).render(names) if isinstance(value, str) else value
+
+    own = [{key: filled(value) for key, value in one.items() if key not in ("password", "login")} for one in accounts]
+    empty = {"password": "ink", "replication": False, "member_of": [], "database": None, "execute": {}}
+    server.act(*({**empty, **one} for one in own if one["name"] in ("exporter", "writer")))
+    server.sql("CREATE TABLE orders ()")
+    for role in ("exporter", "writer"):
+        for statement in ("TABLE orders", "TABLE pg_authid", "SELECT pg_read_binary_file('PG_VERSION', 0, 1, true)"):
+            with pytest.raises(CommandFailed) as refused:
+                server.sql(f"SET ROLE {role}; {statement}")
+            assert "permission denied" in refused.value.stderr_tail
+    assert server.sql("SELECT bool_or(rolreplication) FROM pg_roles WHERE rolname IN ('exporter', 'writer')") == "f"

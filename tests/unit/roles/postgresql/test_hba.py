@@ -35,6 +35,7 @@ NEEDED = [
     ("resilience_lookup_b", "postgres", {GATE}),
     ("resilience_lookup", "Shop", set()),
     ("Web shop", "Shop", {GATE}),
+    ("Web shop", REPLICATION, set()),
     ("Granted", "Shop", {GATE}),
     ("Not granted", "Shop", set()),
 ]
