@@ -42,11 +42,11 @@ build_ignore:
   - REUSE.toml
   - ansible.cfg
   - build
-  - docs/examples
   - evidence
   - extensions/molecule
   - make
   - pyproject.toml
+  - records
   - requirements-dev.txt
   - requirements.txt
   - scripts

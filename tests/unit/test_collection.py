@@ -528,7 +528,7 @@ def committed_files() -> list[Path]:
 
 
 def test_installed_files_read_nothing_that_is_not_installed() -> None:
-    left_out = "(?:docs/examples|tests|extensions)/"
+    left_out = "(?:records/drills|tests|extensions)/"
     reads = re.compile(rf"""["'](?:\.\./)*{left_out}|\.\./{left_out}""")
     files = running_files(".yml", ".py", ".j2", ".sh")
     assert files

@@ -15,7 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.proof
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import sealed
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence.screen import screen
 
-EXAMPLES = Path(__file__).resolve().parents[4] / "docs" / "examples"
+EXAMPLES = Path(__file__).resolve().parents[4] / "records" / "drills"
 
 
 def drills(directory: Path, cluster: str, trusted: Path | None) -> list[readiness_info.readiness_rules.Drill]:

@@ -20,7 +20,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence impor
 from ansible_collections.fraiseql.resilience.plugins.module_utils.status import status_facts
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import piped
 
-SAMPLES = Path(__file__).resolve().parents[4] / "docs" / "examples"
+SAMPLES = Path(__file__).resolve().parents[4] / "records" / "drills"
 DRILL = "20261123T140637Z-drill-lab"
 #: Notes its first argument. As the host "broken", it runs only modules.
 PYTHON = f"""#!/bin/sh

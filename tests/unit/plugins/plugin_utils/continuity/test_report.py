@@ -46,7 +46,7 @@ def test_a_fault_causes_exactly_its_findings(name: str, tmp_path: Path) -> None:
 
 def test_a_drill_that_broke_off_after_its_fault_is_named(tmp_path: Path) -> None:
     site = Site(tmp_path, {})
-    events = (TOP / "docs/examples/20261123T140656Z-drill-lab/timeline.jsonl").read_text().splitlines(keepends=True)
+    events = (TOP / "records/drills/20261123T140656Z-drill-lab/timeline.jsonl").read_text().splitlines(keepends=True)
     for name, kept in (("20270110T000000Z-drill-orders", 1), ("20270111T000000Z-drill-orders", -1)):
         (tmp_path / "evidence" / name).mkdir()
         (tmp_path / "evidence" / name / "timeline.jsonl").write_text("".join(events[:kept]))

@@ -15,7 +15,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbo
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.fleet import results, shown
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks.steps import Result
 
-SEALED = Path(__file__).resolve().parents[5] / "docs" / "examples" / "20261123T140637Z-drill-lab"
+SEALED = Path(__file__).resolve().parents[5] / "records" / "drills" / "20261123T140637Z-drill-lab"
 
 
 def entry(folder: Path, outcome: str, *said: str, **last: str) -> dict[str, t.Any]:
