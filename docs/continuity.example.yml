@@ -1,5 +1,5 @@
 ---
-# A continuity plan. Copy it beside your inventory as continuity.yml. docs/continuity.md explains each check.
+# A continuity plan. Copy it beside your inventory as continuity.yml. docs/how-to/continuity.md explains each check.
 # Durations have a unit: 30 s, 5 min, 1.5 h, 7 d.
 schema: fraiseql.resilience/continuity/1
 cluster: orders

@@ -4,7 +4,7 @@ short_description: &purpose >-
 description: |
   Run it again after an update of the collection: it changes only what differs.
 
-  docs/awx.md shows the file awx.yml. This playbook needs the collection awx.awx. The objects are in awx/controller/objects.yml, in the
+  docs/how-to/awx.md shows the file awx.yml. This playbook needs the collection awx.awx. The objects are in awx/controller/objects.yml, in the
   variables of the collection infra.aap_configuration.
 argument_specs:
   awx:

@@ -27,7 +27,7 @@
       fraiseql.resilience.require:
         that: missing | length == 0
         message: "These variables for AWX are not set: {{ missing | join(', ') }}"
-        next_step: set them as in docs/awx.md, then run this command again
+        next_step: set them as in docs/how-to/awx.md, then run this command again
       vars:
         needed: [aap_hostname, aap_token, resilience_awx_credentials, resilience_awx_image, resilience_awx_inventory,
                  resilience_awx_project, resilience_awx_token, resilience_cluster, resilience_evidence_key]
@@ -37,7 +37,7 @@
       fraiseql.resilience.require:
         that: key is file and 'PRIVATE KEY' in content
         message: "{{ key }} (resilience_evidence_key) is not a file with a private key, so jobs could not sign their evidence"
-        next_step: create a key as in docs/evidence.md, or correct resilience_evidence_key. Then run this command again
+        next_step: create a key as in docs/how-to/evidence.md, or correct resilience_evidence_key. Then run this command again
       vars: &key
         key: "{{ resilience_evidence_key | expanduser | realpath }}"
         content: "{{ lookup('ansible.builtin.file', key) }}"
@@ -48,7 +48,7 @@
       fraiseql.resilience.require:
         that: without_cipher in content if 'OPENSSH PRIVATE KEY' in content else 'ENCRYPTED' not in content
         message: "{{ key }} (resilience_evidence_key) has a passphrase, so jobs could not sign their evidence"
-        next_step: create a key without a passphrase as in docs/evidence.md, then run this command again
+        next_step: create a key without a passphrase as in docs/how-to/evidence.md, then run this command again
       vars: *key
 
     # Otherwise, the first approved failover would find out that jobs send their token only over TLS.
@@ -103,7 +103,7 @@
         that: projects.json.count == 1
         message: "AWX has no project {{ resilience_awx_project }} in the organization {{ project_organization }} that the owner of the token can see"
         next_step: >-
-          create the project in AWX as in docs/awx.md, or correct resilience_awx_project or resilience_awx_organization. Then run this
+          create the project in AWX as in docs/how-to/awx.md, or correct resilience_awx_project or resilience_awx_organization. Then run this
           command again
 
     - name: List the playbooks of the project

@@ -2,7 +2,7 @@
 short_description: &purpose >-
   Keep the record of an incident: open it, add notes, print the next message to send, and write the review when it is closed.
 description: |
-  Each observer and repository host keeps a copy in /var/lib/fraiseql-resilience-incidents. All variables: docs/incidents.md
+  Each observer and repository host keeps a copy in /var/lib/fraiseql-resilience-incidents. All variables: docs/how-to/incidents.md
 argument_specs:
   incident:
     short_description: *purpose

@@ -53,4 +53,4 @@
         message: >-
           The bucket of repository {{ audited.repo }} did not pass the audit (verdict {{ audit.verdict }}). {% for one in audit.checks
           if one.verdict != 'passed' %}{{ one.name }} is {{ one.verdict }}: {{ one.reason }}. {% endfor %}
-        next_step: read docs/second-region.md, which explains each check
+        next_step: read docs/how-to/repositories.md, which explains each check

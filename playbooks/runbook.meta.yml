@@ -2,7 +2,7 @@
 short_description: &purpose List the runbooks, show one of them, show what it would do now, or run it.
 description: |
   A run stops at each question to a person. It prints one command for each answer, and that command continues the run. After a run that
-  was killed, use the same command. See docs/running-runbooks.md
+  was killed, use the same command. See docs/how-to/running-runbooks.md
 argument_specs:
   runbook:
     short_description: *purpose

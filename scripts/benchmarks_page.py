@@ -59,7 +59,7 @@ PAGE = """\
 
 Each figure stands beside what you would use without this collection: Patroni from Debian's package, or pgBackRest by
 hand. Both ran in the same lab, on a machine with {cores} cores and {memory_gib} GiB. Times are medians, and counts are
-those of the worst round. [How a recovery is measured](measuring.md).
+those of the worst round. [How a recovery is measured](explanation/measuring.md).
 
 {table}
 ![Each sample in seconds on a logarithmic scale, ours and the peer's, and the target](pictures/benchmarks.svg)

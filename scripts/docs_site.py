@@ -10,6 +10,7 @@ such as a broken link, is an error.
 
 from __future__ import annotations
 
+import fnmatch
 import functools
 import posixpath
 import re
@@ -26,17 +27,19 @@ TOP = Path(__file__).resolve().parent.parent
 SITE = TOP / "build" / "docs"
 #: The first page. On a web server, its name is index.html.
 START = "README.md"
-#: Folders whose README.md is an index of the other pages.
-FOLDERS = ("docs/runbooks", "docs/reference", "docs/decisions")
-INDEXES = tuple(f"{one}/README.md" for one in FOLDERS)
-PAGES = (
-    "README.md",
-    "CONTRIBUTING.md",
-    "SECURITY.md",
-    "docs/*.md",
-    *(f"{one}/**/*.md" for one in FOLDERS),
-    "roles/*/README.md",
-)
+#: The pages of each chapter of the navigation.
+CHAPTERS = {
+    "": ("docs/README.md", "docs/quick-start.md"),
+    "In an outage": ("docs/runbooks/README.md", "docs/alerts.md"),
+    "How-to": ("docs/how-to/*.md",),
+    "Explanation": ("docs/architecture.md", "docs/explanation/*.md", "docs/decisions/README.md"),
+    "Reference": ("docs/reference/README.md", "docs/proof.md", "docs/benchmarks.md", "docs/dependencies.md"),
+    "Roles": ("roles/*/README.md",),
+    "More": ("CONTRIBUTING.md", "SECURITY.md"),
+}
+#: The other pages of these folders are below their index.
+INDEXES = ("docs/runbooks/README.md", "docs/reference/README.md", "docs/decisions/README.md")
+PAGES = (START, "CONTRIBUTING.md", "SECURITY.md", "docs/**/*.md", "roles/*/README.md")
 LINK = re.compile(r"(?<!!)\[((?:[^\[\]]|\[[^\]]*\])*)\]\(([^)#\s]+)((?:#[^)\s]*)?)\)")
 MERMAID = re.compile(r"^```mermaid\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 SETTINGS = """\
@@ -101,26 +104,14 @@ def kept(page: str, pages: t.Collection[str], source: Path, link: re.Match[str])
 def contents(name: str, pages: t.Mapping[str, str]) -> str:
     """The page's part of the navigation: all of it on the first page, and the other pages of a folder on its index."""
     if name == START:
-        return "".join(toctree(title, names) for title, names in chapters(pages).items())
+        return "".join(toctree(title, chapter(title, pages)) for title in CHAPTERS)
     if name not in INDEXES:
         return ""
-    return toctree("", [one for one in pages if one.startswith(f"{posixpath.dirname(name)}/") and one != name])
+    return toctree("", [one for one in sorted(pages) if one.startswith(f"{posixpath.dirname(name)}/") and one != name])
 
 
-def chapters(pages: t.Mapping[str, str]) -> dict[str, list[str]]:
-    """The pages for each chapter of docs/README.md, the roles, and all others."""
-    found: dict[str, list[str]] = {"": ["docs/README.md"]}
-    # Pages of a folder are below its index.
-    below = {one for one in pages if one.startswith(FOLDERS) and one not in INDEXES}
-    left = [one for one in pages if one not in below and one not in (START, "docs/README.md")]
-    for chapter in pages["docs/README.md"].split("\n## ")[1:]:
-        title, text = chapter.split("\n", 1)
-        linked = [posixpath.normpath(f"docs/{link[2]}") for link in LINK.finditer(text)]
-        found[title] = [one for one in dict.fromkeys(linked) if one in left]
-        left = [one for one in left if one not in linked]
-    found["Roles"] = [one for one in left if one.startswith("roles/")]
-    found["More"] = [one for one in left if not one.startswith("roles/")]
-    return found
+def chapter(title: str, pages: t.Collection[str]) -> list[str]:
+    return [name for pattern in CHAPTERS[title] for name in sorted(fnmatch.filter(pages, pattern))]
 
 
 def toctree(title: str, names: t.Iterable[str]) -> str:

@@ -9,7 +9,7 @@
 
 The source of a module is its own documentation, as ``ansible-doc`` reads it. The source of a playbook is its
 ``.meta.yml``, that of a role is ``meta/argument_specs.yml``, that of an alert is its rule, and that of a runbook is
-``playbooks/runbooks/*/runbook.yml``.
+``playbooks/runbooks/*/runbook.yml``. People write the pages directly in docs/reference/, except for the index.
 """
 
 from __future__ import annotations
@@ -39,6 +39,18 @@ END = "<!-- end variables -->"
 BEGIN_SEVERITIES = "<!-- begin severities: written by `make docs` from plugins/plugin_utils/severities.py -->"
 END_SEVERITIES = "<!-- end severities -->"
 GENERATED = "<!-- Written by `make docs`; edit the source instead. -->"
+#: What all playbooks have in common, for the index.
+PLAYBOOKS = """\
+Run them as in `ansible-playbook -i inventory.yml fraiseql.resilience.site`. `--check` shows the plan of an operation
+and changes nothing. A misspelt variable, or an input of another playbook, stops the run before its first task. If a
+variable of your own only looks misspelt, list it in `resilience_other_variables`.
+
+A playbook that can do several things takes `resilience_<playbook>_mode`, such as `resilience_incident_mode=closed`.
+
+Choose the cluster with `-e resilience_cluster=orders`, not with `--limit`. Except for `site`, the playbooks refuse a
+limit that excludes a host of the cluster, because Ansible would skip its tasks without an error. Keep a host that is
+off in the inventory: `status`, `failover` and `rejoin` work without it.
+"""
 #: The plugin types of this collection, as ansible-doc names them, and their folders.
 PLUGIN_TYPES = {"module": "modules", "filter": "filter", "lookup": "lookup", "callback": "callback"}
 
@@ -56,7 +68,7 @@ Options = dict[str, dict[str, t.Any]]
 
 def main() -> int:
     pages = {**playbook_pages(), **plugin_pages(), **role_pages(), **alert_page(), **runbook_pages(), **severity_page()}
-    present = [path for folder in ("reference", "runbooks") for path in (TOP / "docs" / folder).rglob("*.md")]
+    present = [*TOP.glob("docs/reference/*/*.md"), *TOP.glob("docs/runbooks/*.md")]
     return update("Write the pages of docs/ that follow from the code.", pages, present)
 
 
@@ -99,7 +111,8 @@ def plugin_pages() -> dict[Path, str]:
     ]
     index = [
         f"# Reference\n\n{GENERATED}\n",
-        "## Playbooks\n\n| playbook | purpose |\n|---|---|",
+        *written_pages(),
+        f"\n## Playbooks\n\n{PLAYBOOKS}\n| playbook | purpose |\n|---|---|",
         *(
             f"| [{name}](playbooks/{name}.md) | {cell(one['short_description'])} |"
             for name, one in inputs.declared().playbooks.items()
@@ -111,6 +124,14 @@ def plugin_pages() -> dict[Path, str]:
     ]
     pages[TOP / "docs" / "reference" / "README.md"] = "\n".join(index) + "\n"
     return pages
+
+
+def written_pages() -> t.Iterator[str]:
+    """A link with the title of each page of the reference that people write."""
+    for path in sorted(TOP.glob("docs/reference/*.md")):
+        if path.name != "README.md":
+            title = path.read_text(encoding="utf-8").splitlines()[0].removeprefix("# ")
+            yield f"- [{title}]({path.name})"
 
 
 def described(kind: str, names: list[str]) -> dict[str, dict[str, t.Any]]:
@@ -197,7 +218,7 @@ def alert_page() -> dict[Path, str]:
         f"The {len(alerts)} rules of [role monitoring](../roles/monitoring/README.md). *N* is a number,",
         "and a word in italics is the label with that name. The last column is the time from a fault to the page at",
         "Alertmanager's webhook in the lab, measured by `make bench ONLY=fired` (`records/alerts-fired.json`).",
-        "Routes, receivers and silences: [alerting](alerting.md).\n",
+        "Routes, receivers and silences: [alerting](how-to/alerting.md).\n",
     ]
     return {TOP / "docs" / "alerts.md": "\n".join([*parts, *rows, "", *chapters])}
 
@@ -218,7 +239,7 @@ def runbook_pages() -> dict[Path, str]:
     intro = [
         f"# Runbooks\n\n{GENERATED}\n",
         f"The {len(books)} scenarios of [playbooks/runbooks](../../playbooks/runbooks), by severity. How one is made:",
-        "[writing a runbook](../writing-runbooks.md). RTO and RPO are limits, not measurements.\n",
+        "[writing a runbook](../how-to/writing-runbooks.md). RTO and RPO are limits, not measurements.\n",
     ]
     return {
         **pages,
@@ -227,8 +248,8 @@ def runbook_pages() -> dict[Path, str]:
 
 
 def severity_page() -> dict[Path, str]:
-    """Return docs/escalation.md with the table of severities between the two marks."""
-    place = TOP / "docs" / "escalation.md"
+    """Return docs/how-to/alerting.md with the table of severities between the two marks."""
+    place = TOP / "docs" / "how-to" / "alerting.md"
     if not place.exists():
         return {}
     rows = [
@@ -269,7 +290,7 @@ def drilled_runbooks() -> list[str]:
     ]
     left_out = sorted(scenarios.drilled(TOP / "playbooks" / "runbooks").left_out)
     links = ", ".join(f"[{name}]({name}.md)" for name in left_out)
-    why = [f"Not in this series: {links} ([why](../detection.md#signs)).\n"] if left_out else []
+    why = [f"Not in this series: {links} ([why](../how-to/writing-runbooks.md#drill-it)).\n"] if left_out else []
     return [*about, page.drilled(found["runbooks"]), *why]
 
 

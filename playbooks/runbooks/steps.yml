@@ -1,5 +1,5 @@
 ---
-# Steps and commands that several runbooks have. A runbook names them in `use`: see docs/writing-runbooks.md#shared-steps.
+# Steps and commands that several runbooks have. A runbook names them in `use`: see docs/how-to/writing-runbooks.md#shared-steps.
 steps:
   find_primary:
     type: check

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The levels of severity, for Alertmanager, runbooks, approvals and docs/escalation.md. Control node only."""
+"""The levels of severity, for Alertmanager, runbooks, approvals and docs/how-to/alerting.md. Control node only."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ from foreign_site import Site
 from lab_hosts import eventually
 
 CONSUME = "SELECT data FROM pg_logical_slot_get_changes('cdc', NULL, NULL)"
-#: docs/special-cases.md tells the operator to do this on an earlier primary.
+#: docs/reference/special-cases.md tells the operator to do this on an earlier primary.
 DROP = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = 'cdc' AND NOT synced"
 COPIED = "SELECT synced AND NOT temporary FROM pg_replication_slots WHERE slot_name = 'cdc'"
 

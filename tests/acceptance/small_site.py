@@ -298,7 +298,7 @@ def begin(site: SmallSite, *hosts: str) -> int:
 
 
 def rotate_key(site: SmallSite) -> None:
-    """Change to the second generation of the repositories' key, as docs/encryption.md describes."""
+    """Change to the second generation of the repositories' key, as docs/how-to/rotation.md describes."""
     secrets = yaml.safe_load(site.vault.read_text(encoding="utf-8"))
     old, new = secrets["resilience_cipher_passphrase"], os.urandom(24).hex()
     escrow = site.home / "escrow.yml"

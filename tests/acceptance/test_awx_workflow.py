@@ -177,7 +177,7 @@ def refused(workflow: Workflow, plan: Job, approver: str, **inventory: str) -> s
 
 
 def signed_report(lab: Lab, folder: Path) -> Plain:
-    """Verify the evidence as docs/evidence.md says, with the lab's own list of keys. Returns the report."""
+    """Verify the evidence as docs/how-to/evidence.md says, with the lab's own list of keys. Returns the report."""
     subprocess.run(["sha256sum", "--check", "--strict", "SHA256SUMS"], cwd=folder, check=True)
     verify = ["ssh-keygen", "-Y", "verify", "-f", str(lab.directory.resolve() / "allowed_signers")]
     verify += ["-I", "resilience-evidence", "-n", "fraiseql-resilience", "-s", "SHA256SUMS.sig"]

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The recipes of docs/everyday.md and docs/restore-copy.md work in the lab, with the commands of these pages."""
+"""The recipes of docs/how-to/everyday.md and restore-table.md work in the lab, with the commands of these pages."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ FOLDERS = "/etc/postgresql /etc/haproxy /etc/prometheus /etc/pgbackrest.conf /et
 
 def recipe(title: str, page: str = "everyday") -> list[str]:
     """The blocks of commands under a heading."""
-    text = (TOP / f"docs/{page}.md").read_text(encoding="utf-8").split(f"\n## {title}\n")[1].split("\n## ")[0]
+    text = (TOP / f"docs/how-to/{page}.md").read_text(encoding="utf-8").split(f"\n## {title}\n")[1].split("\n## ")[0]
     return [block.strip() for block in re.findall(r"```console\n(.*?)```", text, re.DOTALL)]
 
 
@@ -30,7 +30,7 @@ def played(bench: Bench, printed: str, inventory: str = "inventory.yml") -> None
 
 
 def test_a_dropped_database_is_dumped_from_a_copy(lab: Lab, tmp_path: Path, record_property: Record) -> None:
-    [dump] = recipe("A dropped database or schema", "restore-copy")
+    [dump] = recipe("A dropped database or schema", "restore-table")
     with staged(lab, tmp_path) as scene:
         scene.sql("primary", "CREATE DATABASE shop")
         scene.sql("primary", "CREATE TABLE items AS SELECT md5('') AS name", "shop")

@@ -5,8 +5,8 @@
 
     RESILIENCE_AWX=awx.yml make bench ONLY=awx_objects
 
-The file has the variables of docs/awx.md, and resilience_cluster. Every object is read back from the API, and must
-equal the data file.
+The file has the variables of docs/how-to/awx.md, and resilience_cluster. Every object is read back from the API, and
+must equal the data file.
 """
 
 from __future__ import annotations

@@ -59,7 +59,7 @@ cd {INCIDENTS} && for journal in $(grep --files-with-matches --extended-regexp %
   find "${{journal%%/*}}" -path '*/first-response-*/SHA256SUMS' -newermt %s -printf '%%h\\n'
 done
 """
-#: As in docs/incidents.md. Argument: the folder.
+#: As in docs/how-to/incidents.md. Argument: the folder.
 VERIFY = f"""
 cd {INCIDENTS}/%s && sha256sum --check --strict --quiet SHA256SUMS &&
 ssh-keygen -Y verify -f /etc/fraiseql-resilience/incident_signers -I observer -n fraiseql-resilience-incident \

@@ -31,7 +31,7 @@ class NextKey:
 
 
 def next_key(lab: Lab, *, in_escrow: bool = True) -> NextKey:
-    """Add a generation of the repositories' key to the inventory, as docs/encryption.md describes."""
+    """Add a generation of the repositories' key to the inventory, as docs/how-to/rotation.md describes."""
     path, escrow = lab.directory / "secrets.yml", lab.directory / "escrow.yml"
     known = yaml.safe_load(path.read_text(encoding="utf-8"))
     earlier, passphrase = int(known.get("resilience_cipher_generation", 1)), secrets.token_hex(24)
@@ -49,7 +49,7 @@ def next_key(lab: Lab, *, in_escrow: bool = True) -> NextKey:
 
 
 def next_passwords(lab: Lab) -> None:
-    """Add a generation of passwords to the inventory, as docs/passwords.md describes."""
+    """Add a generation of passwords to the inventory, as docs/how-to/rotation.md describes."""
     path = lab.directory / "secrets.yml"
     known = yaml.safe_load(path.read_text(encoding="utf-8"))
     known["resilience_password_generation"] = int(known.get("resilience_password_generation", 1)) + 1

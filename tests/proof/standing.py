@@ -30,7 +30,7 @@ and `roles`; a result for other files does not count. To repeat it, run `make pr
 | part | result |
 |---|---|
 | acceptance tests, with the killed operations | {passed} of {tests} passed |
-| [soak](soak.md) | {steps} of {wanted} steps in a row without a finding |
+| [soak](explanation/soak.md) | {steps} of {wanted} steps in a row without a finding |
 | [figures of the benchmark page](benchmarks.md) | {measured} of {shown} measurements |
 
 ## Failures

@@ -26,6 +26,6 @@ def test_relative_links_lead_to_existing_files(page: Path) -> None:
 
 
 def test_each_runbook_without_a_drill_says_why() -> None:
-    text = " ".join((TOP / "docs" / "detection.md").read_text(encoding="utf-8").split())
+    text = " ".join((TOP / "docs/how-to/writing-runbooks.md").read_text(encoding="utf-8").split())
     left_out = scenarios.drilled(catalogue.RUNBOOKS).left_out
     assert left_out and [name for name in left_out if f"`{name}` has no drill" not in text] == []

@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""docs/health.md describes all kinds of checks with their defaults, all paths and all metrics of the agent."""
+"""docs/reference/health.md describes all kinds of checks with their defaults, paths and metrics of the agent."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.health.options
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health.settings import parse
 
 TOP = Path(__file__).resolve().parents[2]
-PAGE = (TOP / "docs/health.md").read_text(encoding="utf-8")
+PAGE = (TOP / "docs/reference/health.md").read_text(encoding="utf-8")
 
 
 def defaults(kind: str) -> str:
@@ -47,8 +47,8 @@ def test_each_kind_is_described_with_its_defaults(kind: str) -> None:
 
 
 def test_each_tested_fault_has_a_row() -> None:
-    """docs/health-faults.md describes exactly the faults that a test injects."""
-    page = (TOP / "docs/health-faults.md").read_text(encoding="utf-8")
+    """docs/reference/health.md describes exactly the faults that a test injects."""
+    page = PAGE.split("\n## Tested faults\n")[1]
     told = re.findall(r"`(\w+)` \|$|\(`(\w+_\w+)`\)", page, flags=re.MULTILINE)
     folder = TOP / "tests/unit/roles/health"
     made = [

@@ -1,6 +1,6 @@
 ---
 # Example for Event-Driven Ansible: run the playbook incident for each alert of sev1, to open an incident.
-# The observers already open incidents without this rulebook (docs/incidents.md). Use it only if the first response is switched off.
+# The observers already open incidents without this rulebook (docs/how-to/incidents.md). Use it only if the first response is switched off.
 # Otherwise, each alert gets two incidents.
 #
 #   ansible-rulebook --rulebook fraiseql.resilience.incident --inventory inventory.yml --vars eda.yml

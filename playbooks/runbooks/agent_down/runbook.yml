@@ -107,5 +107,5 @@ questions:
   - Who or what stopped the agent, and why did systemd not restart it?
   - Did clients that read from the standby notice the fault?
 references:
-  - docs/health.md
+  - docs/reference/health.md
   - docs/alerts.md#membernotready

@@ -127,4 +127,4 @@ questions:
   - Who or what stopped it?
   - Did the other hosts serve all users meanwhile?
 references:
-  - docs/application.md
+  - docs/how-to/application.md

@@ -125,4 +125,4 @@ questions:
 references:
   - roles/postgresql/README.md#roll-back
   - docs/alerts.md#transactionsfail
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults

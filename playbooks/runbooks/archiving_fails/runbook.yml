@@ -147,4 +147,4 @@ questions:
   - For how long would the loss of all members have lost data?
 references:
   - docs/alerts.md#archivingfails
-  - docs/backups.md
+  - docs/how-to/backups.md

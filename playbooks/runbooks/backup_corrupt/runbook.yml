@@ -147,6 +147,6 @@ questions:
   - Which times can no longer be restored from any repository?
   - How long did it take to detect the damaged backup?
 references:
-  - docs/verification.md#reading-a-result
-  - docs/backups.md#checks-after-each-backup
-  - docs/second-region.md#drills
+  - docs/how-to/verification.md#reading-a-result
+  - docs/how-to/backups.md#checks-after-each-backup
+  - docs/how-to/repositories.md#drills-of-the-repositories

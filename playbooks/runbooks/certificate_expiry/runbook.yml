@@ -151,6 +151,6 @@ questions:
   - Why were the certificates not renewed before the alert?
   - Did a transaction of the probe fail during the rotation?
 references:
-  - docs/encryption.md#new-certificates
-  - docs/encryption.md#in-transit
-  - docs/approvals.md
+  - docs/how-to/rotation.md#new-certificates
+  - docs/how-to/rotation.md#in-transit
+  - docs/how-to/approvals.md

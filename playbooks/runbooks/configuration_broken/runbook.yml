@@ -133,7 +133,7 @@ questions:
   - For how long would a restart have failed before the alert?
   - What was the intended effect of the setting?
 references:
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults
   - docs/alerts.md#settingswaitforrestart
   - docs/alerts.md#componentunwell
   - roles/postgresql/README.md#roll-back

@@ -169,4 +169,4 @@ questions:
 references:
   - docs/alerts.md#commitshang
   - docs/alerts.md#noconfirmer
-  - docs/failover.md
+  - docs/how-to/failover.md

@@ -130,4 +130,4 @@ questions:
   - Does the application reconnect when the server closes a session?
 references:
   - docs/alerts.md#sessionsnearlyused
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults

@@ -254,7 +254,7 @@ questions:
   - How many transactions were lost, and who was told of each?
   - How long did the restore take, and how long was the estimate?
 references:
-  - docs/restore.md#if-every-member-is-lost
-  - docs/restore.md#if-a-region-is-lost-with-all-members-that-could-be-promoted
-  - docs/encryption.md#escrow
-  - docs/approvals.md
+  - docs/how-to/restore.md#if-every-member-is-lost
+  - docs/how-to/restore.md#if-a-region-is-lost-with-all-members-that-could-be-promoted
+  - docs/how-to/rotation.md#keys-and-escrow
+  - docs/how-to/approvals.md

@@ -256,7 +256,7 @@ questions:
   - How long did it take to notice the mistake, and which check should have found it?
   - Which changes were lost, and who was told?
 references:
-  - docs/restore-table.md
-  - docs/restore.md#targets
-  - docs/restore.md#if-the-playbook-refuses
-  - docs/approvals.md
+  - docs/how-to/restore-table.md
+  - docs/how-to/restore.md#targets
+  - docs/how-to/restore.md#if-the-playbook-refuses
+  - docs/how-to/approvals.md

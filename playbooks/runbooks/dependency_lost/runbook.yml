@@ -136,4 +136,4 @@ questions:
   - Which requests failed, and must any of them be repeated?
   - Could the application work without this service the next time?
 references:
-  - docs/application.md
+  - docs/how-to/application.md

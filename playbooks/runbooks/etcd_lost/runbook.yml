@@ -135,4 +135,4 @@ questions:
   - What did the lost hosts of etcd share?
   - For how long could Patroni not fail over?
 references:
-  - docs/patroni.md#the-loss-of-etcd
+  - docs/how-to/patroni.md#the-loss-of-etcd

@@ -131,4 +131,4 @@ questions:
 references:
   - docs/alerts.md#sessionsblocked
   - docs/alerts.md#idleintransaction
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults

@@ -139,4 +139,4 @@ questions:
   - How long did clients wait before the alert?
 references:
   - docs/alerts.md#poolwaits
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults

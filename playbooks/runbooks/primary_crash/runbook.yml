@@ -153,6 +153,6 @@ questions:
   - How long did it take from the first failed transaction to the page, and to the decision?
   - Was the member in the plan the best candidate?
 references:
-  - docs/failover.md#at-3-am
-  - docs/failover.md#what-may-stop-it
-  - docs/approvals.md
+  - docs/how-to/failover.md#at-3-am
+  - docs/how-to/failover.md#what-may-stop-it
+  - docs/how-to/approvals.md

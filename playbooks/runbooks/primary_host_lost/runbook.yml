@@ -153,6 +153,6 @@ questions:
   - How long was the cluster one failure away from an outage?
   - Did a write succeed on the lost host after the failover?
 references:
-  - docs/failover.md#what-a-failover-does
-  - docs/failover.md#what-may-stop-it
-  - docs/approvals.md
+  - docs/how-to/failover.md#what-a-failover-does
+  - docs/how-to/failover.md#what-may-stop-it
+  - docs/how-to/approvals.md

@@ -154,7 +154,7 @@ questions:
   - What proved the fence, and how long did that take?
   - Does diverged.json list rows that must be restored, and who decides this?
 references:
-  - docs/failover.md#what-a-failover-does
-  - docs/failover.md#what-may-stop-it
-  - docs/failover.md#a-switchover
-  - docs/approvals.md
+  - docs/how-to/failover.md#what-a-failover-does
+  - docs/how-to/failover.md#what-may-stop-it
+  - docs/how-to/failover.md#a-switchover
+  - docs/how-to/approvals.md

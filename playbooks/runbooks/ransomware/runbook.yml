@@ -245,7 +245,7 @@ questions:
   - Did the object lock keep every version, and how long does it last?
   - Which passwords and certificates were stored beside the key?
 references:
-  - docs/second-region.md#after-ransomware
-  - docs/second-region.md#two-keys
-  - docs/restore.md#targets
-  - docs/approvals.md
+  - docs/how-to/repositories.md#after-ransomware
+  - docs/how-to/repositories.md#two-keys
+  - docs/how-to/restore.md#targets
+  - docs/how-to/approvals.md

@@ -107,4 +107,4 @@ questions:
   - Would rows have been lost if the primary had failed meanwhile?
 references:
   - docs/alerts.md#noconfirmer
-  - docs/failover.md#what-a-failover-does
+  - docs/how-to/failover.md#what-a-failover-does

@@ -208,6 +208,6 @@ questions:
   - Was the region lost or only unreachable, and who could confirm that?
   - Which rows in diverged.json must be restored, and who decides this?
 references:
-  - docs/failover.md#a-region-is-lost
-  - docs/restore.md#if-a-region-is-lost-with-all-members-that-could-be-promoted
-  - docs/approvals.md
+  - docs/how-to/failover.md#a-region-is-lost
+  - docs/how-to/restore.md#if-a-region-is-lost-with-all-members-that-could-be-promoted
+  - docs/how-to/approvals.md

@@ -105,5 +105,5 @@ questions:
   - Who paused replay, and why?
   - How long would a failover have waited for this standby?
 references:
-  - docs/health.md#checks
-  - docs/failover.md#what-a-failover-does
+  - docs/reference/health.md#checks
+  - docs/how-to/failover.md#what-a-failover-does

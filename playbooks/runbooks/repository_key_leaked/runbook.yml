@@ -191,7 +191,7 @@ questions:
   - Where was the passphrase stored, and who could read it?
   - Which backups could have been copied while the passphrase was known?
 references:
-  - docs/encryption.md#a-new-key-for-the-repositories
-  - docs/encryption.md#escrow
-  - docs/second-region.md#two-keys
-  - docs/approvals.md
+  - docs/how-to/rotation.md#a-new-key-for-the-repositories
+  - docs/how-to/rotation.md#keys-and-escrow
+  - docs/how-to/repositories.md#two-keys
+  - docs/how-to/approvals.md

@@ -197,6 +197,6 @@ questions:
   - Which times can only be restored from the second repository, and until when?
   - Were commits blocked?
 references:
-  - docs/second-region.md#drills
-  - docs/backups.md
-  - docs/approvals.md
+  - docs/how-to/repositories.md#drills-of-the-repositories
+  - docs/how-to/backups.md
+  - docs/how-to/approvals.md

@@ -103,6 +103,6 @@ questions:
   - Which queries failed during the incident?
   - Is /dev/shm large enough for max_parallel_workers and hash_mem?
 references:
-  - docs/health-faults.md
+  - docs/reference/health.md#tested-faults
   - docs/alerts.md#componentunwell
-  - docs/health.md#checks
+  - docs/reference/health.md#checks

@@ -213,6 +213,6 @@ questions:
   - Did clients write to the fenced member, and who decides about these rows?
   - How long did two members accept writes, and did a client reach both?
 references:
-  - docs/failover.md#what-may-stop-it
+  - docs/how-to/failover.md#what-may-stop-it
   - docs/alerts.md#twoprimaries
-  - docs/approvals.md
+  - docs/how-to/approvals.md

@@ -157,5 +157,5 @@ questions:
   - How long was the cluster one failure away from an outage?
   - How much WAL did its slot retain?
 references:
-  - docs/failover.md
+  - docs/how-to/failover.md
   - docs/alerts.md#postgresdown

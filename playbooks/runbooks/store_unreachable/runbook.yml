@@ -172,5 +172,5 @@ questions:
   - Who noticed the fault first, we or the object store's operator?
 references:
   - docs/alerts.md#archivingfails
-  - docs/second-region.md
-  - docs/backups.md
+  - docs/how-to/repositories.md#the-second-region
+  - docs/how-to/backups.md

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.con
 DAY = 86400
 #: The role pgbackrest refuses shorter passphrases.
 SHORTEST_PASSPHRASE = 16
-BESIDE = "docs/adoption.md shows how to keep such a repository beside a new one"
+BESIDE = "docs/how-to/adoption.md shows how to keep such a repository beside a new one"
 
 
 @dataclass(frozen=True)

@@ -101,6 +101,6 @@ def _problems(answers: Answers, servers: Mapping[str, Sequence[Server]]) -> Iter
         if not all(PLAIN.fullmatch(" ".join(line.split()[:7])) for line in lines):
             yield f"{host} has named a path, a user or a cluster with unusual characters. Write its inventory by hand"
         if len(servers[host]) > 1:
-            yield f"{host} has several PostgreSQL clusters. Write its inventory as docs/adoption.md shows"
+            yield f"{host} has several PostgreSQL clusters. Write its inventory as docs/how-to/adoption.md shows"
         if not _is_found(host, answers) and not _said(lines, "own"):
             yield f"Not every host finds {host} by this name, and it has no default route. Add the name to DNS"

@@ -75,8 +75,8 @@ def sources(directory: Path = RUNBOOKS) -> list[Source]:
 
 
 def documentation() -> dict[str, str]:
-    """The pages that help in an outage, as Markdown by path. The reference and the decisions are not among them."""
-    pages = [*TOP.glob("docs/*.md"), *TOP.glob("docs/runbooks/*.md")]
+    """The pages that help in an outage, as Markdown by path. Decisions and pages of inputs are left out."""
+    pages = [*TOP.glob("docs/*.md"), *(path for path in TOP.glob("docs/*/*.md") if path.parent.name != "decisions")]
     return {str(path.relative_to(TOP)): path.read_text(encoding="utf-8") for path in sorted(pages)}
 
 

@@ -57,7 +57,7 @@ def _runbooks(found: Mapping[str, t.Any]) -> Iterator[str]:
     elif playbook:
         yield WITHOUT_RUNBOOK[playbook]
     elif found["ranked"]:
-        yield "No runbook fits well enough to run it. Compare the signs, or escalate: docs/escalation.md"
+        yield "No runbook fits well enough to run it. Compare the signs, or escalate: docs/how-to/alerting.md"
     elif found["wrong"]:
         yield "No runbook has these signs. All runbooks: docs/runbooks/README.md"
     if playbook:

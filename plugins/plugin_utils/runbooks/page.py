@@ -190,7 +190,7 @@ def _about(book: Runbook, level: Level | None) -> Iterator[str]:
     yield f"| applies to | PostgreSQL {versions}, engine {' or '.join(book.engines)}; {_cell(book.topology)} |"
     yield f"| objectives | {objectives(book)} |"
     if level:
-        yield f"| [people](../escalation.md) | {_cell(str(level))} |"
+        yield f"| [people](../how-to/alerting.md#severities) | {_cell(str(level))} |"
     yield f"| longest path | {duration(until)}, if every step needs all of its time |"
     yield f"| owner | {_cell(book.owner)}; reviewed {book.reviewed}, next review after {book.review_days} days |\n"
     if {"manual", "patroni"} <= {*book.engines}:

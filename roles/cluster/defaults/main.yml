@@ -45,7 +45,7 @@ resilience_objectives:
   availability_percent: 99.95
   availability_window_days: 365
   retention_days: 30
-# Changes to the levels of severity, for example {sev1: {response_seconds: 600}}. docs/escalation.md shows all values.
+# Changes to the levels of severity, for example {sev1: {response_seconds: 600}}. docs/how-to/alerting.md shows all values.
 resilience_severities: {}
 # Whether secrets are hidden in Ansible's output. Set it to false only to debug a lab.
 resilience_secure_logging: true

@@ -40,7 +40,7 @@
       fraiseql.resilience.require:
         that: __resilience_obstacles | length == 0
         message: "{{ resilience_cluster }} cannot be adopted: {{ __resilience_obstacles | join('. ') }}"
-        next_step: correct this, and run the same command again. docs/adoption.md explains each reason
+        next_step: correct this, and run the same command again. docs/how-to/adoption.md explains each reason
       vars:
         __resilience_left_out: "{{ groups[resilience_cluster] | difference(ansible_play_hosts) }}"
         __resilience_obstacles: >-

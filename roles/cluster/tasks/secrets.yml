@@ -7,6 +7,6 @@
     kind: input
     next_step: >-
       if the cluster has had these secrets, put your copy of its vault file back, because a new passphrase reads no old backup. Otherwise,
-      store each secret in Ansible Vault or OpenBao, and set its variable as docs/secrets.md shows
+      store each secret in Ansible Vault or OpenBao, and set its variable as docs/how-to/setup.md#secrets shows
   vars:
     __resilience_lacking: "{{ query('fraiseql.resilience.missing_secrets', *resilience_host.secrets) }}"

@@ -16,13 +16,13 @@ health_tls_port: 0
 health_details_networks: [127.0.0.0/8, "::1/128"]
 # Token (Authorization: Bearer) that gives access to details and metrics from any address. Empty for none.
 health_token: ""
-# Whether observers commit a row through the gateway each second and record the result. See docs/availability.md. An idle cluster then
+# Whether observers commit a row through the gateway each second and record the result. See docs/how-to/reports.md. An idle cluster then
 # archives a segment every postgresql_archive_timeout_seconds.
 health_heartbeat: true
-# Whether agents record how long latency and heartbeat take, for the playbook baseline. See docs/baselines.md.
+# Whether agents record how long latency and heartbeat take, for the playbook baseline. See docs/reference/health.md.
 health_baselines: true
 # Checks by name, in addition to the host's default checks. An option replaces the default one, and null removes a check. All kinds and
-# options are in docs/health.md.
+# options are in docs/reference/health.md.
 health_checks: {}
 # File that describes this member. Role postgresql writes it.
 health_descriptor: /etc/fraiseql-resilience/member.json

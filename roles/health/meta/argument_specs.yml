@@ -53,14 +53,14 @@ argument_specs:
         description:
           - >-
             Whether observers commit a row through the gateway each second and record the result. See
-            C(docs/availability.md).
+            C(docs/how-to/reports.md).
           - An idle cluster then archives a segment every C(postgresql_archive_timeout_seconds).
         type: bool
         default: true
       health_baselines:
         description: >-
           Whether agents record how long C(latency) and C(heartbeat) take, for the playbook C(baseline). See
-          C(docs/baselines.md).
+          C(docs/reference/health.md).
         type: bool
         default: true
       health_checks:
@@ -68,7 +68,7 @@ argument_specs:
           - Checks by name, in addition to the host's default checks.
           - >-
             An option replaces the default one, and V(null) removes a check. All kinds and options are in
-            C(docs/health.md).
+            C(docs/reference/health.md).
         type: dict
         default: {}
       health_descriptor:

@@ -727,7 +727,7 @@ groups:
           description: The upper end of the forecast exceeds the objective (rto_seconds).
           next: >-
             Take backups more often, use more processes or faster storage, or change the objective.
-            docs/forecast.md explains the forecast.
+            docs/how-to/verification.md#how-long-a-restore-takes explains the forecast.
           runbook_url: docs/alerts.md#recoveryforecasttoolong
       - alert: RecoveryForecastOld
         # Without any forecast, the age of the oldest backup counts.

@@ -24,7 +24,7 @@
       monitoring_people_ca ({{ monitoring_people_ca }}) {{ 'is the authority of the hosts. Its certificates give the right to change the
       cluster, so people need certificates from another authority' if monitoring_people_ca is file else 'is not a file on the control node' }}
     kind: input
-    next_step: create a separate certificate authority for people as docs/dashboard.md shows, or leave monitoring_people_ca empty
+    next_step: create a separate certificate authority for people as docs/how-to/alerting.md#who-may-open-it shows, or leave monitoring_people_ca empty
   when: __monitoring_is_observer | bool and monitoring_people_ca | length > 0
 
 # Alertmanager can listen for the other observer on an IP address only, not on a host name.

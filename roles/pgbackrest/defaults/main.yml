@@ -10,7 +10,7 @@ pgbackrest_serving_generation: "{{ resilience_cipher_generation }}"
 # Whether this host may switch to another generation of the key. Only the playbook rotate_repository_key sets it.
 pgbackrest_switch_allowed: false
 # The stores for backups and WAL, beside the repository host or without one: s3, azure, gcs, sftp, or posix for a mounted directory. For
-# example [{type: s3, endpoint: s3.example.org, bucket: backups, key: ..., secret: ...}]. docs/repositories.md lists all fields.
+# example [{type: s3, endpoint: s3.example.org, bucket: backups, key: ..., secret: ...}]. docs/how-to/repositories.md lists all fields.
 pgbackrest_repositories: []
 # Addresses that the pgBackRest TLS server listens on.
 pgbackrest_listen_address: "*"

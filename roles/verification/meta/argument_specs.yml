@@ -25,7 +25,7 @@ argument_specs:
           - {level: standard, repo: 4, calendar: "Wed *-*-* 05:00:00 UTC"}
         options:
           level:
-            description: Level of the verification. docs/verification.md explains the levels.
+            description: Level of the verification. docs/how-to/verification.md explains the levels.
             type: str
             required: true
             choices: [quick, standard, full]

@@ -1,8 +1,8 @@
 ---
-# Contradictions for the figure contradictions_found. Their author has read docs/continuity.md, but not the checks or their tests.
+# Contradictions for the figure contradictions_found. Their author has read docs/how-to/continuity.md, but not the checks or their tests.
 #
 # - name: what is wrong, in a sentence
-#   check: a check of docs/continuity.md
+#   check: a check of docs/how-to/continuity.md
 #   plan: example                  # docs/continuity.example.yml (the default), or a file of plans/ without .yml
 #   edits:                         # optional; each old text is exactly once in the plan
 #     - {old: "a text", new: "another text"}

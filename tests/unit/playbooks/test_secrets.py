@@ -1,7 +1,7 @@
 # Copyright: (c) 2026, FraiseQL contributors
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The examples of docs/secrets.md work with real vaults. Secrets stay out of the output, and missing ones are named."""
+"""Examples of docs/how-to/setup.md work with real vaults. Secrets stay out of the output; missing ones are named."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from local_play import played
 from local_port import reserved
 
 TOP = Path(__file__).resolve().parents[3]
-PAGE = (TOP / "docs/secrets.md").read_text(encoding="utf-8")
+PAGE = (TOP / "docs/how-to/setup.md").read_text(encoding="utf-8")
 PROGRAMS = Path(sys.executable).parent
 SECRETS = {
     name: f"the-{name.replace(' ', '-')}-4711"

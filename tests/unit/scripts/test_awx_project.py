@@ -90,7 +90,7 @@ def can_be_launched(playbook: str, answers: dict[str, str]) -> bool:
 
 
 def test_a_workflow_takes_each_variable_that_a_refused_failover_asks_for() -> None:
-    page = (TOP / "docs" / "failover.md").read_text(encoding="utf-8")
+    page = (TOP / "docs/how-to/failover.md").read_text(encoding="utf-8")
     advised = set(re.findall(r"`-e (resilience_\w+)=<", page))
     assert "resilience_accept_unfenced" in advised
     assert [name for name in sorted(advised) if not can_be_launched("failover", {name: "given"})] == []

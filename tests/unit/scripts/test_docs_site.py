@@ -20,7 +20,7 @@ def test_the_navigation_has_each_page_once() -> None:
         line[1:] + ".md" for name in pages for line in docs_site.contents(name, pages).splitlines() if line[:1] == "/"
     )
     assert entries == Counter(pages.keys() - {docs_site.START})
-    assert "docs/failover.md" in docs_site.chapters(pages)["In an outage"]
+    assert "docs/how-to/failover.md" in docs_site.chapter("How-to", pages)
 
 
 def test_a_link_to_a_folder_becomes_text() -> None:

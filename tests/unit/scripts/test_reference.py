@@ -106,6 +106,15 @@ def test_markup(ansible: str, markdown: str) -> None:
     assert reference.markdown(ansible) == markdown
 
 
+def test_a_written_page_stays_and_is_in_the_index(top: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    page = top / "docs/reference/wines.md"
+    page.parent.mkdir(parents=True)
+    page.write_text("# All wines\n")
+    run(monkeypatch)
+    assert page.exists()
+    assert "- [All wines](wines.md)" in page.with_name("README.md").read_text()
+
+
 def test_an_alert_has_a_row_and_a_chapter(top: Path) -> None:
     (text,) = reference.alert_page().values()
     assert "| [CellarWet](#cellarwet) | sev1 | host | *rack* stands in *N* \\| cm | at once |" in text

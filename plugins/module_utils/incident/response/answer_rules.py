@@ -119,7 +119,7 @@ def alert(incident: Incident, entry: Entry, documentation: str, until: float) ->
     facts: Iterable[str] = map(str, entry.get("known") or ())
     more = [f"and {entry['more']} more"] if entry.get("more") else []
     book = entry.get("runbook")
-    page = f"runbooks/{book}.md" if book else "incidents.md"
+    page = f"runbooks/{book}.md" if book else "how-to/incidents.md"
     return {
         "labels": {
             "alertname": ALERT, "cluster": incident.cluster, "severity": entry["level"], "incident": incident.id,

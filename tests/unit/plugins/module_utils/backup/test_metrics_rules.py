@@ -21,7 +21,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.metrics
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core import prometheus
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.prometheus import Metric
 
-PAGE = Path(__file__).resolve().parents[5] / "docs/backups.md"
+PAGE = Path(__file__).resolve().parents[5] / "docs/how-to/backups.md"
 
 
 def run(utc: str, verdict: str, **more: t.Any) -> dict[str, t.Any]:

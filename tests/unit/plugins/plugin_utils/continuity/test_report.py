@@ -55,7 +55,7 @@ def test_a_drill_that_broke_off_after_its_fault_is_named(tmp_path: Path) -> None
 
 
 def test_each_documented_check_has_a_fault() -> None:
-    table = (TOP / "docs/continuity.md").read_text(encoding="utf-8").split("## The checks")[1].split("\n## ")[0]
+    table = (TOP / "docs/how-to/continuity.md").read_text(encoding="utf-8").split("## The checks")[1].split("\n## ")[0]
     tested = {one[0] for fault in FAULTS.values() for one in fault["expected"]}
     assert set(re.findall(r"^\| `(\w+)`", table, re.MULTILINE)) == tested
 

@@ -139,7 +139,7 @@ def test_durations_are_readable(value: float, said: str) -> None:
 
 
 def test_the_documentation_has_the_same_commands() -> None:
-    documented = (Path(__file__).resolve().parents[5] / "docs" / "evidence.md").read_text(encoding="utf-8")
+    documented = (Path(__file__).resolve().parents[5] / "docs/how-to/evidence.md").read_text(encoding="utf-8")
     for command in html.verify_commands():
         assert command in documented.replace(" \\\n ", "")
 

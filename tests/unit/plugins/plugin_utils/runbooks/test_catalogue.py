@@ -142,7 +142,9 @@ def test_playbooks_beside_a_runbook_are_found() -> None:
 def test_a_variable_that_only_a_runbook_names_does_not_exist() -> None:
     """A playbook must read it."""
     assert "resilience_of_nobody" not in KNOWN.variables
-    source = Source("a", {"references": ["docs/nowhere.md", "README.md", "docs/failover.md#nothing", "gone/a.md"]})
+    source = Source(
+        "a", {"references": ["docs/nowhere.md", "README.md", "docs/how-to/failover.md#nothing", "gone/a.md"]}
+    )
     found = catalogue.known([source])
     assert (found.links, found.unseen) == ({"README.md"}, {"gone/a.md"})
 
