@@ -24,7 +24,7 @@ HERE := window verify_standard_1gb growth_1gb growth_3gb growth_10gb first_drill
 
 .PHONY: bench
 
-bench: $(if $(filter-out $(HERE),$(or $(ONLY),all)),$(PROTECTED),setup) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
+bench: setup $(if $(filter-out $(HERE),$(or $(ONLY),all)),$(PROTECTED)) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
 	$(WITH_HELPERS) python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
 	$(VENV)/bin/python scripts/benchmarks_page.py
 	$(VENV)/bin/python scripts/reference.py

@@ -24,7 +24,7 @@ from pathlib import Path
 import pytest
 import yaml
 from lab_hosts import Lab
-from labs import FOLDER, PLAYBOOK, TOP, play
+from labs import FOLDER, PLAYBOOK, TOP, own_lab, play
 from witness import Witness
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key_id import key_id
@@ -32,11 +32,6 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.repository.key
 CLUSTER, STORE = "orders", "store-b"
 HOSTS = ("pg-a1", "pg-a2", "pg-b1")
 HELPERS = ("repo-a", "observer")
-NAMES = (
-    "one", "two", "three", "adopted1", "adopted2", "adopted3", "gateways", "host", "files", "azure", "growing", "six",
-    "shared", "damaged", "hand", "patroni", "repmgr", "pgautofailover", "drilled", "killed", "drilled2", "drilled3",
-    "sized",
-)  # fmt: skip
 RELEASES = {"one": "bookworm"}
 RUN_SECONDS = 3600
 RESTARTS = ("-e", "postgresql_restart_allowed=true", "-e", "postgresql_restart_primary_allowed=true")
@@ -61,8 +56,9 @@ socketserver.ThreadingTCPServer(("127.0.0.1", 25), Relay).serve_forever()
 
 @dataclass(frozen=True)
 class SmallSite:
-    """``name``, ``subnet`` and Debian's ``release`` are those of its lab, and ``more`` are its other variables."""
+    """``owner`` names the site. ``name``, ``subnet`` and Debian's ``release`` are those of its lab, and ``more`` are its other variables."""
 
+    owner: str
     name: str
     subnet: str
     release: str = "trixie"
@@ -76,7 +72,7 @@ class SmallSite:
     @property
     def home(self) -> Path:
         """The owner's working directory."""
-        return FOLDER / f"{self.name}-home"
+        return FOLDER / f"{self.owner}-home"
 
     @property
     def inventory(self) -> Path:
@@ -247,15 +243,16 @@ class SmallSite:
         own = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
         own |= {"ANSIBLE_HOME": str(self.home / ".ansible"), "ANSIBLE_SSH_COMMON_ARGS": f"-F {self.home}/ssh_config"}
         # Ansible shares SSH connections by the host's name, and the hosts of all sites have the same names.
-        own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = f"~/.ansible/cp/{self.name}"
+        own["ANSIBLE_SSH_CONTROL_PATH_DIR"] = f"~/.ansible/cp/{self.name}-{self.owner}"
         with (self.home / "commands.log").open("a", encoding="utf-8") as out:
             print("$", shlex.join(command), file=out, flush=True)
             return subprocess.Popen(command, cwd=self.home, env=own, stdin=subprocess.DEVNULL, stdout=out, stderr=out)
 
 
-def named(name: str) -> SmallSite:
-    """Each test has its own lab, so that two can run at the same time."""
-    return SmallSite(f"small-{name}", f"198.18.{128 + 4 * NAMES.index(name)}.0/22", RELEASES.get(name, "trixie"))
+def named(owner: str) -> SmallSite:
+    """The sites of one worker use the same lab, one after the other."""
+    lab = own_lab("small", 240)
+    return SmallSite(owner, lab["lab_name"], lab["lab_subnet"], RELEASES.get(owner, "trixie"))
 
 
 def table_of(*gateways: str) -> str:

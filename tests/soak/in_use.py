@@ -19,7 +19,7 @@ VARIABLES, MOVE_IN = TOP / "extensions/molecule/vars/in_use.yml", TOP / "extensi
 INVENTORY_FILE = Path("group_vars/all/in_use.json")
 SUBNETS = {
     "manual": "198.19.64.0/20", "patroni": "198.19.80.0/20", "unrepaired": "198.19.48.0/20",
-    "one": "198.18.112.0/22", "two": "198.18.116.0/22", "three": "198.18.120.0/22",
+    "one": "198.19.96.0/22", "two": "198.19.100.0/22", "three": "198.19.104.0/22",
 }  # fmt: skip
 
 
