@@ -15,6 +15,7 @@ import typing as t
 from pathlib import Path
 
 import pytest
+import trustme
 from lab_hosts import Lab
 
 ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
@@ -37,6 +38,8 @@ class Hosts:
         self.prefix = f"single-{os.getpid()}"
         self.made: list[str] = []
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder / "key"], check=True)
+        self.authority = trustme.CA()
+        self.authority.cert_pem.write_to_path(folder / "ca.crt")
 
     @classmethod
     @contextlib.contextmanager
@@ -83,14 +86,8 @@ class Hosts:
             self.podman("rm", "--force", "--time", "0", "--volumes", f"{self.prefix}-{name}")
         self.made.clear()
 
-    def play(
-        self,
-        playbook: str,
-        groups: dict[str, dict[str, str]],
-        *options: str,
-        own: t.Mapping[str, dict[str, t.Any]] | None = None,
-    ) -> tuple[int, str]:
-        """Run a playbook. Returns exit code and output. ``groups``: by host, its container; ``own``: more variables."""
+    def play(self, playbook: str, groups: dict[str, dict[str, str]], *options: str) -> tuple[int, str]:
+        """Run a playbook. Returns exit code and output. ``groups``: by host, its container."""
         proxy = f"podman exec -i {self.prefix}-{{{{ container }}}} {SSHD}"
         variables = {
             "ansible_user": "root", "ansible_ssh_private_key_file": str(self.folder / "key"),
@@ -98,12 +95,13 @@ class Hosts:
             "ansible_python_interpreter": "/usr/bin/python3", "resilience_cluster": "orders",
             **{f"resilience_{word}_password": "0123456789abcdef" for word in ("replication", "monitor", "probe")},
             "resilience_cipher_passphrase": "0123456789abcdef",
-            **{f"resilience_tls_{part}": str(self.folder / "key") for part in ("ca", "cert", "key")},
+            "resilience_tls_ca": str(self.folder / "ca.crt"),
+            "resilience_tls_ca_key": self.authority.private_key_pem.bytes().decode(),
         }  # fmt: skip
+        containers = {host: of for group in groups.values() for host, of in group.items()}
         hosts = {
-            host: {"container": of, "resilience_region": "a", **(own or {}).get(host, {})}
-            for group in groups.values()
-            for host, of in group.items()
+            host: {"container": of, "resilience_region": "a", "resilience_address": f"127.0.1.{number}"}
+            for number, (host, of) in enumerate(containers.items(), 1)
         }
         children = {name: {"hosts": {host: {} for host in group}} for name, group in groups.items()}
         inventory = {"all": {"vars": variables, "children": {"orders": {"hosts": hosts}, **children}}}

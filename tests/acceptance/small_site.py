@@ -56,7 +56,7 @@ socketserver.ThreadingTCPServer(("127.0.0.1", 25), Relay).serve_forever()
 
 @dataclass(frozen=True)
 class SmallSite:
-    """``owner`` names the site. ``name``, ``subnet`` and Debian's ``release`` are those of its lab, and ``more`` are its other variables."""
+    """``owner`` names the site. ``name``, ``subnet``, Debian's ``release`` and ``more`` are variables of its lab."""
 
     owner: str
     name: str

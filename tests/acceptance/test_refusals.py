@@ -21,7 +21,8 @@ from lab_hosts import Lab
 
 #: The recovery window of a repository, with LSNs and times.
 WINDOW = r"repository 1, timeline \d+: [0-9A-F]+/[0-9A-F]+ \([-0-9: .+]+\) to [0-9A-F]+/[0-9A-F]+ \([-0-9: .+]+\)"
-NO_LOSS = {"rto_seconds": 3600, "rpo_seconds": 0, "availability_percent": 99, "availability_window_days": 365}
+NO_LOSS = {"rto_seconds": 3600, "rpo_seconds": 0, "availability_percent": 99, "availability_window_days": 365,
+           "retention_days": 30}  # fmt: skip
 CONFIGURATION = "/etc/pgbackrest.conf"
 
 
@@ -65,7 +66,7 @@ def test_a_missing_or_wrong_confirmation_is_refused(
 def test_site_refuses_contradicting_objectives(refused: t.Callable[..., None]) -> None:
     contradicting = {"rto_seconds": 3600, "rpo_seconds": 300, "availability_percent": 99.999,
                      "availability_window_days": 365, "retention_days": 30}  # fmt: skip
-    refused("site", "99.999 % availability in 365 days allows 315 s", "rto_seconds is 3600", objectives=contradicting)
+    refused("site", "99.999 % availability in 365 days allows 315 s", "rto_seconds .*is 3600", objectives=contradicting)
 
 
 # Targets that cannot be restored -------------------------------------------------------------------------------------
@@ -132,7 +133,7 @@ def test_switchover_refuses_a_candidate_that_does_not_answer(lab: Lab, refused: 
 def test_restore_refuses_to_start_if_a_member_does_not_answer(lab: Lab, refused: t.Callable[..., None]) -> None:
     away = lab.standbys[-1]
     with lab.frozen(away):
-        refused("restore", f"{away} cannot be reached", restore_type="immediate")
+        refused("restore", f"no answer from {away}", restore_type="immediate")
 
 
 def test_failover_refuses_without_a_suitable_standby(lab: Lab, refused: t.Callable[..., None]) -> None:

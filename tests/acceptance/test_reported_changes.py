@@ -16,8 +16,8 @@ UNCHANGED = "Nothing was changed."
 
 @pytest.mark.reported("first-hour-2")
 def test_site_says_that_nothing_was_changed_only_before_its_first_change(fresh_lab: Lab, tmp_path: Path) -> None:
-    early = fresh_lab.play("site", tmp_path, repositories_group="forgotten")
-    assert early.rc != 0 and "needs exactly one repository host" in early.said, early.said
+    early = fresh_lab.play("site", tmp_path, protection="perhaps")
+    assert early.rc != 0 and "resilience_protection" in early.said, early.said
     assert UNCHANGED in early.said and not re.search(r"changed=[1-9]", early.said), early.said
 
     # The role pgbackrest refuses this passphrase, after the role postgresql has applied the setting.

@@ -106,7 +106,7 @@ def test_a_certificate_of_another_host_is_refused(lab: Lab, tmp_path: Path) -> N
     given = renewal.new_certificates(lab, tmp_path)
     other = {name: path.replace("{{ inventory_hostname }}", lab.members[0]) for name, path in given.items()}
     played = lab.play("rotate_certificates", tmp_path, "--check", confirm=None, **other)
-    assert played.rc != 0 and f"it is for DNS:{lab.members[0]}" in played.said, played.said
+    assert played.rc != 0 and f"is for DNS:{lab.members[0]}" in played.said, played.said
 
 
 def test_a_certificate_that_expires_sooner_is_refused(lab: Lab, tmp_path: Path) -> None:
