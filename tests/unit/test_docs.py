@@ -9,6 +9,7 @@ import re
 from pathlib import Path
 
 import pytest
+import yaml
 
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils import scenarios
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.runbooks import catalogue
@@ -29,3 +30,10 @@ def test_each_runbook_without_a_drill_says_why() -> None:
     text = " ".join((TOP / "docs/how-to/writing-runbooks.md").read_text(encoding="utf-8").split())
     left_out = scenarios.drilled(catalogue.RUNBOOKS).left_out
     assert left_out and [name for name in left_out if f"`{name}` has no drill" not in text] == []
+
+
+def test_the_readme_shows_the_first_inventory_of_the_quick_start() -> None:
+    """tests/acceptance/small_site.py compares that one with what the playbook init writes."""
+    pages = [(TOP / name).read_text(encoding="utf-8") for name in ("README.md", "docs/quick-start.md")]
+    short, whole = (yaml.safe_load(page.split("```yaml\n")[1].partition("```")[0]) for page in pages)
+    assert short == whole

@@ -1,3 +1,0 @@
----
-bugfixes:
-  - playbooks switchover, failover and failback - in an AWX workflow, they promote the member that the approved plan named.

@@ -1,3 +1,0 @@
----
-minor_changes:
-  - key_escrow_info - the result ``keys`` is now ``passphrases``, because Jinja takes ``keys`` for a method.
