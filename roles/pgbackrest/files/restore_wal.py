@@ -255,7 +255,7 @@ def fetch_for_standby(request: Request) -> tuple[int, str]:
     if request.name == "00000001.history":
         return END, "timeline 1 has no history"
     if SEGMENT.match(request.name):
-        withhold_superseded(request)
+        withhold_unfinished(request)
     answer = Search(request, request.name, request.path).run()
     # Only replay uses this name. pg_rewind needs the WAL after a fork.
     if answer == GOT and request.path.endswith("RECOVERYXLOG") and is_left_by_primary(request):
@@ -301,21 +301,32 @@ def later_histories(folder: str, timeline: int) -> list[str]:
     return found
 
 
-def withhold_superseded(request: Request) -> None:
-    """Keep this segment's files of earlier timelines out of the archive. The requested file has all that counts.
+def withhold_unfinished(request: Request) -> None:
+    """Keep the files that this standby has not received to their end out of the archive.
 
-    A standby that stopped in the middle of a segment leaves it without an archive status. After a promotion, PostgreSQL
-    would archive that half. If the archive has the whole segment, pgBackRest refuses it, and archiving never goes on.
+    Such a file has no archive status, so PostgreSQL would archive it after a promotion. If the archive has the whole
+    segment, pgBackRest refuses this other version, and archiving never goes on.
     """
-    folder = os.path.dirname(request.path)
-    for timeline in range(1, int(request.name[:8], 16)):
-        name = f"{timeline:08X}{request.name[8:]}"
-        status = os.path.join(folder, "archive_status", name)
-        if os.path.exists(os.path.join(folder, name)) and not os.path.exists(f"{status}.ready"):
-            try:
-                os.close(os.open(f"{status}.done", os.O_CREAT | os.O_WRONLY, 0o600))
-            except OSError as error:
-                say(f"{name} cannot be marked as archived: {error}")
+    folder = os.path.dirname(request.path) or "."
+    statuses = os.path.join(folder, "archive_status")
+    try:
+        known = {name.rpartition(".")[0] for name in os.listdir(statuses)}
+        for name in os.listdir(folder):
+            if SEGMENT.match(name) and name not in known and is_left_behind(os.path.join(folder, name), request.name):
+                os.close(os.open(os.path.join(statuses, f"{name}.done"), os.O_CREAT | os.O_WRONLY, 0o600))
+    except OSError as error:
+        say(f"an unfinished segment in {folder} may reach the archive: {error}")
+
+
+def is_left_behind(path: str, requested: str) -> bool:
+    """Whether replay goes on without the rest of this file: on a later timeline, or after a WAL switch.
+
+    A file from before the server's start may be its own WAL as primary, whose status a crash has lost.
+    """
+    name = os.path.basename(path)
+    if name[8:] == requested[8:]:
+        return name < requested
+    return name[8:] < requested[8:] and os.path.getmtime(path) >= os.path.getmtime("postmaster.opts")
 
 
 def take_received(request: Request) -> bool:

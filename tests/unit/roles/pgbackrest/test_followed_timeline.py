@@ -9,6 +9,7 @@ import shlex
 import shutil
 import time
 import typing as t
+from pathlib import Path
 
 import pytest
 
@@ -189,10 +190,55 @@ def test_a_later_primary_does_not_archive_the_half_segment_that_it_had_as_standb
     members.b.stop("immediate")
     half = members.c.folder / "data/pg_wal" / archived.name
     assert half.read_bytes() != whole
-    members.c.control("promote")
-    members.c.sql("ALTER SYSTEM SET wal_keep_size = 0")
-    until(lambda: bool(members.c.sql("SELECT pg_reload_conf(), pg_switch_wal(); CHECKPOINT")) and not half.exists())
+    promote_and_release(members.c, half)
     assert archived.read_bytes() == whole
+
+
+def promote_and_release(server: Server, segment: Path) -> None:
+    """Before PostgreSQL removes a segment without an archive status, it archives that segment."""
+    server.control("promote")
+    server.sql("ALTER SYSTEM SET wal_keep_size = 0")
+    until(lambda: bool(server.sql("SELECT pg_reload_conf(), pg_switch_wal(); CHECKPOINT")) and not segment.exists())
+
+
+def test_a_later_primary_does_not_archive_a_segment_whose_stream_broke_after_the_wal_switch(members: Members) -> None:
+    """The standby has every record, and streams on at the next segment. The rest of its file is old content."""
+    late = members.top / "late"
+    members.b.stop()
+    as_owner("touch", late)
+    archived = members.archive / members.a.sql("SELECT pg_walfile_name(pg_current_wal_lsn() + 1)")
+    members.a.write("c has begun this segment")
+    until(lambda: members.c.sql("SELECT count(*) FROM written WHERE text ~ 'begun'") == "1")
+    short = members.c.folder / "data/pg_wal" / archived.name
+    as_owner("dd", "if=/dev/urandom", f"of={short}", "bs=1", "count=9", f"seek={short.stat().st_size - 9}")
+    receiver = members.c.sql("SELECT pid FROM pg_stat_wal_receiver")
+    as_owner("kill", "-STOP", receiver)
+    try:
+        members.a.write("before the break", segments=1)
+        # The sender's first message of 128 kB has the switch. Later ones wait for room in the socket.
+        until(lambda: members.a.sql("SELECT sent_lsn - flush_lsn > 200000 FROM pg_stat_replication") == "t")
+        members.a.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_replication")
+    finally:
+        as_owner("kill", "-CONT", receiver)
+    until(lambda: members.c.sql("SELECT count(*) FROM written WHERE text ~ 'break'") == "2")
+    as_owner("rm", late)
+    members.a.stop()
+    whole = archived.read_bytes()
+    assert short.read_bytes() != whole
+    promote_and_release(members.c, short)
+    assert archived.read_bytes() == whole
+
+
+def test_a_crashed_primary_still_archives_its_own_segment_that_has_lost_its_status(members: Members) -> None:
+    """PostgreSQL does not flush the file that marks a segment as ready. Patroni starts every member as a standby."""
+    as_owner("touch", members.top / "late")
+    own = members.a.folder / "data/pg_wal" / members.a.sql("SELECT pg_walfile_name(pg_current_wal_lsn() + 1)")
+    members.a.write("only in pg_wal", segments=1)
+    members.a.stop("immediate")
+    as_owner("rm", members.top / "late", own.parent / "archive_status" / f"{own.name}.ready")
+    members.start_standby(members.a)
+    promote_and_release(members.a, own)
+    assert (members.archive / own.name).exists()
 
 
 def fork_before_the_end_of_an_archived_segment(members: Members) -> None:
