@@ -217,7 +217,7 @@ def test_a_later_primary_does_not_archive_a_segment_whose_stream_broke_after_the
         members.a.write("before the break", segments=1)
         # The sender's first message of 128 kB has the switch. Later ones wait for room in the socket.
         until(lambda: members.a.sql("SELECT sent_lsn - flush_lsn > 200000 FROM pg_stat_replication") == "t")
-        members.a.sql("SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_replication")
+        until(lambda: not members.a.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_replication"))
     finally:
         as_owner("kill", "-CONT", receiver)
     until(lambda: members.c.sql("SELECT count(*) FROM written WHERE text ~ 'break'") == "2")
