@@ -133,7 +133,8 @@ def by_hand(gibibytes: int) -> t.Callable[[t.Any], Samples]:
 
 
 def figure(gibibytes: int) -> str:
-    return f"verify_standard_{gibibytes}gb_seconds"
+    """Only one size is recorded."""
+    return "verify_standard_1gb_seconds" if gibibytes == 1 else f"{gibibytes} GiB"
 
 
 def demand_passed(answer: t.Mapping[str, t.Any], target: str) -> None:
