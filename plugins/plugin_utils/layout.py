@@ -38,11 +38,13 @@ class Variables:
     host never reach the files of another one.
     """
 
-    def __init__(self, of_task: Mapping[str, t.Any], templar: t.Any) -> None:
+    def __init__(self, of_task: Mapping[str, t.Any], templar: t.Any, cluster: str | None = None) -> None:
         self._of_task, self._templar = of_task, templar
         self._options: dict[str, t.Any] = declared().of_roles | UNDECLARED
         self._defaults = {name: _trusted(one["default"]) for name, one in self._options.items() if "default" in one}
         self._defaults[VERSION] = templar.template(of_task.get(VERSION, 0))
+        # A playbook that chooses the cluster itself sets its name on one host only. Other defaults derive from it.
+        self._defaults["resilience_cluster"] = cluster or templar.template(of_task.get("resilience_cluster", ""))
         self._inventory = functools.cache(of_task["hostvars"].raw_get)
         own = self._inventory(of_task["inventory_hostname"])
         self._of_play = {name: value for name, value in of_task.items() if self._is_of_play(name, value, own)}
@@ -127,9 +129,8 @@ def described(of_task: Mapping[str, t.Any], templar: t.Any, cluster: str | None 
 
     :raises InputError: a decisive variable cannot be read.
     """
-    variables = Variables(of_task, templar)
-    name = cluster or str(templar.template(of_task.get("resilience_cluster", "")))
-    layout = layout_rules.describe(name, of_task["groups"], variables)
+    variables = Variables(of_task, templar, cluster)
+    layout = layout_rules.describe(str(variables.default("resilience_cluster")), of_task["groups"], variables)
     return {**layout, "unreadable": list(dict.fromkeys(variables.unreadable))}
 
 

@@ -47,6 +47,14 @@ def test_a_variable_of_the_play_counts_for_all_hosts_but_a_default_does_not() ->
     assert (settings["gateway_port"], settings["health_port"]) == (7000, 2)
 
 
+def test_defaults_follow_a_cluster_that_the_playbook_has_chosen() -> None:
+    variables = of_task()
+    for own in variables["hostvars"].values():
+        del own["resilience_cluster"]
+    found = layout.described(variables, templar(), "orders")
+    assert (found["stanza"], found["unreadable"]) == ("orders", [])
+
+
 def test_the_facts_of_another_host_decide_nothing() -> None:
     variables = of_task({"a1": {"ansible_facts": {"distribution_major_version": "12"}}})
     hosts = layout.described(variables | {"resilience_postgresql_version": 17}, templar(), "orders")["hosts"]
