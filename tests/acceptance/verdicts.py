@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import json
 import subprocess
+import sys
 import typing as t
 from datetime import datetime, timezone
 from pathlib import Path
@@ -21,6 +22,8 @@ from labs import TOP
 #: The file with the verdicts of `make acceptance`.
 PLACE = "records/acceptance.json"
 SCHEMA = "fraiseql.resilience/acceptance/1"
+#: Characters of a failure's report that are shown at once.
+EXPLAINED = 6000
 Row = dict[str, t.Any]
 
 
@@ -34,6 +37,9 @@ class Verdicts:
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self.reports.setdefault(report.nodeid, []).append(report)
+        if report.failed:
+            # pytest explains failures only at its end, which is hours later, or never if the run is stopped.
+            print(f"\n{report.longreprtext[-EXPLAINED:]}", file=sys.__stderr__, flush=True)
         # A test that has killed its worker is in no known phase.
         if report.when not in ("setup", "call"):
             self.tested = self.tested if self.tested == self.product() else None
