@@ -50,7 +50,7 @@ def lab(control: t.Any) -> t.Any:
     folder = control.folder / "mine" / "cellar_wet"
     folder.mkdir(parents=True)
     (folder / "runbook.yml").write_text(yaml.safe_dump(document()))
-    (folder / "inject.yml").write_text("- hosts: observers\n  tasks: []\n# tasks_from: fault.yml\n")
+    (folder / "inject.yml").write_text("- hosts: observers\n  tasks: []\n# fault.sh make\n")
     (folder / "respond.yml").write_text("[]\n")
     (folder / "verify.yml").write_text(yaml.safe_dump(VERIFY))
     return control
