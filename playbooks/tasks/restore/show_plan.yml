@@ -9,9 +9,11 @@
       ', %d MB with %d MB free' | format(planned.size / 1048576, planned.free / 1048576) if planned is not skipped
       else '; its host is new and would be set up before, so its disk could not be checked' }}{{
       '; pg_wal would stay in ' ~ planned.wal_directory if planned.wal_directory | default(none) else '' }};
-      {{ ([window.target.reason if window is defined else 'its content is not known yet'] + promised.notes) | join('; ') }}; the recovery window is
-      {% for one in (window | default({})).windows | default([]) %}repository {{ one.repo }}, timeline {{ one.timeline }}: {{ one.from_lsn }}
-      ({{ one.from_time }}) to {{ one.to_lsn }} ({{ one.to_time | default('?', true) }}){{ '' if loop.last else '; ' }}{% endfor %}
+      {{ ([window.target.reason if window is defined else 'its content is not known yet'] + promised.notes) | join('; ')
+      }}{% for one in along_timeline %}; {{ 'the recovery window is ' if loop.first else '' }}repository {{ one.repo }}, timeline {{ one.timeline }}:
+      {{ one.from_lsn }} ({{ one.from_time }}) to {{ one.to_lsn }} ({{ one.to_time | default('?', true) }}){% endfor %}
+  vars:
+    along_timeline: "{{ window.windows | selectattr('timeline', '==', window.target.timeline) if window is defined else [] }}"
   register: result_lines
 
 - name: restore | show_plan | Show what the restore would do to the running cluster
