@@ -66,9 +66,12 @@ class Witness:
             time.sleep(0.1)
 
     def await_gap(self, since: float, longer: float = 1.0, seconds: float = 30) -> None:
-        """Wait until no commit was acknowledged for ``longer`` seconds after ``since``."""
+        """Wait until no commit was acknowledged for ``longer`` seconds after ``since``. The gap may be over."""
         end = time.monotonic() + seconds
-        while time.monotonic() - max((one.moment for one in self.acked()[-1:]), default=since) < longer:
+        while True:
+            moments = [since, *(one.moment for one in self.acked() if one.moment > since), time.monotonic()]
+            if max(after - before for before, after in itertools.pairwise(moments)) >= longer:
+                return
             if time.monotonic() > end:
                 raise TimeoutError(f"commits never ceased for {longer} s")
             time.sleep(0.05)
