@@ -94,6 +94,8 @@ class Patroni:
         run("tee", "-a", data / "postgresql.conf", input="include_dir = 'conf.d'\nfsync = off\n")
         for name in NAMES:
             self.patroni(name)
+            # A member without data would create a cluster of its own if it found no leader.
+            eventually(lambda: any(one["role"] == "leader" for one in self.ask("/cluster").get("members", [])))
 
     def start(self, name: str, *argv: str | Path) -> None:
         """Start a program that runs in the foreground, in its own process group."""
@@ -192,5 +194,9 @@ def real_patroni() -> t.Iterator[Patroni]:
         try:
             cluster.begin()
             yield cluster
+        except AssertionError as error:
+            for log in sorted(folder.glob("*.log")):
+                error.add_note(f"{log.name}: {log.read_text(errors='replace')[-1500:]}")
+            raise
         finally:
             cluster.stop()
