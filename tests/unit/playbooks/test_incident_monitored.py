@@ -70,7 +70,8 @@ class Monitoring:
                 log = stack.enter_context((self.folder / f"{Path(command[0]).name}.log").open("w"))
                 program = stack.enter_context(subprocess.Popen(command, stdout=log, stderr=log))
                 stack.callback(program.kill)
-            self.eventually(lambda: self.ask(self.prometheus, "/api/v1/alerts")["data"]["alerts"])
+            # An incident's times are whole seconds, so the alert must fire in a second before its opening.
+            self.eventually(lambda: self.ask(self.prometheus, "/api/v1/query?query=ALERTS+offset+2s")["data"]["result"])
             self.eventually(lambda: self.ask(self.alertmanager, "/api/v2/status"))
             yield
 
