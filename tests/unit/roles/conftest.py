@@ -24,6 +24,8 @@ ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
 LOOKED = {
     "__postgresql_there": {"stdout_lines": ["config"]},
     "__replication_there": {"stdout_lines": ["config"]},
+    "__patroni_there": {"stdout_lines": ["admitted"]},
+    "__etcd_new_token": "ETCD_INITIAL_CLUSTER_TOKEN=new",
     "__pgbackrest_answer": {"stdout": "pgBackRest 2.55.1"},
 }
 #: Writes a file on the control node. The module copy would start Python twice for each host.

@@ -102,7 +102,7 @@ def gateway() -> t.Iterator[Gateway]:
         server.sql("SET ROLE orders; CREATE TABLE line (who text)", "orders")
         (server.folder / "userlist.txt").write_text("")
         made = Gateway(server, port)
-        made.configure(asks=made.asks)
+        made.configure()
         made.list_users()
         made.start()
         try:
