@@ -38,4 +38,5 @@ def play(playbook: str | Path, inventory: str, lab: dict[str, t.Any], *options: 
     path = playbook if isinstance(playbook, Path) else f"fraiseql.resilience.{playbook}"
     variables = ["-e", json.dumps(lab), "-e", f"@{TOP}/extensions/molecule/vars/timers.yml"]
     command = [PLAYBOOK, "-i", inventory, *variables, path, *options]
-    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, check=True)
+    # An ssh that a test has just ended may leave the shared stderr non-blocking, and Ansible refuses to start with it.
+    subprocess.run(command, cwd=TOP, stdin=subprocess.DEVNULL, stderr=subprocess.STDOUT, check=True)
