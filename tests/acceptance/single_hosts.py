@@ -14,9 +14,8 @@ import time
 import typing as t
 from pathlib import Path
 
-import pytest
+import labs
 import trustme
-from lab_hosts import Lab
 
 ANSIBLE = Path(sys.executable).parent / "ansible-playbook"
 TOP = Path(__file__).resolve().parents[2]
@@ -43,10 +42,10 @@ class Hosts:
 
     @classmethod
     @contextlib.contextmanager
-    def of(cls, request: pytest.FixtureRequest, folder: Path) -> t.Iterator[Hosts]:
-        """Provide containers of the lab's image, and remove them at the end. The lab itself is not used."""
-        lab: Lab = request.getfixturevalue("lab")
-        environment = {**os.environ, "CONTAINERS_CONF": str(lab.directory.resolve() / "containers.conf")}
+    def of(cls, folder: Path) -> t.Iterator[Hosts]:
+        """Provide containers of the lab's image, and remove them at the end. No lab is started."""
+        labs.play("lab_up", "localhost,", labs.LAB | {"lab_directory": f"{folder}/lab"}, "--skip-tags", "lab_run")
+        environment = {**os.environ, "CONTAINERS_CONF": f"{folder}/lab/containers.conf"}
         listed = subprocess.run(
             ["podman", "images", "--filter", f"reference={REPOSITORY}", "--format", "{{.Repository}}:{{.Tag}}"],
             env=environment, check=True, capture_output=True, text=True,

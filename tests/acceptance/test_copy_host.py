@@ -65,8 +65,8 @@ LEFT = "find /var/lib /run /etc/tmpfiles.d -maxdepth 1 -name 'resilience-copy*';
 
 
 @pytest.fixture
-def hosts(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Hosts]:
-    with Hosts.of(request, tmp_path_factory.mktemp("copy")) as made:
+def hosts(tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Hosts]:
+    with Hosts.of(tmp_path_factory.mktemp("copy")) as made:
         shutil.copy(TOP / "roles/pgbackrest/files/restore_wal.py", made.folder)
         for name in ("plays", "tasks"):
             (made.folder / name).symlink_to(TOP / "playbooks" / name)

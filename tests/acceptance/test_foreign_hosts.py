@@ -64,8 +64,8 @@ ps -eo pid=,args= | grep -vE 'sshd|podman|ps -eo|bash -c|grep -vE|autovacuum wor
 
 
 @pytest.fixture(scope="module")
-def hosts(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Hosts]:
-    with Hosts.of(request, tmp_path_factory.mktemp("hosts")) as made:
+def hosts(tmp_path_factory: pytest.TempPathFactory) -> t.Iterator[Hosts]:
+    with Hosts.of(tmp_path_factory.mktemp("hosts")) as made:
         made.boot("fresh")
         yield made
 
@@ -109,14 +109,17 @@ def test_site_refuses_a_gateway_that_it_did_not_set_up(foreign: Hosts, situation
     refused(foreign, groups, words)
 
 
-def test_check_mode_works_without_installed_packages(foreign: Hosts) -> None:
+@pytest.mark.parametrize("engine", ["manual", "patroni"])
+def test_check_mode_works_without_installed_packages(foreign: Hosts, engine: str) -> None:
     """The host has no packages, users or directories of PostgreSQL, as after the installation of Debian."""
     foreign.run("foreign", BARE)
     before = state(foreign, "foreign")
     groups = {
         "members": {"pg-a1": "foreign", "pg-a2": "foreign"}, "repositories": {"repo-a": "foreign"},
         "gateways": {"gate": "foreign"}, "observers": {"watch": "foreign"},
+        "etcd": dict.fromkeys(["pg-a2", "repo-a", "watch"] if engine == "patroni" else [], "foreign"),
     }  # fmt: skip
-    code, said = foreign.play("fraiseql.resilience.site", groups, "--check", "--diff")
+    given = f"resilience_ha_engine={engine} resilience_etcd_password=0123456789abcdef"
+    code, said = foreign.play("fraiseql.resilience.site", groups, "--check", "--diff", "-e", given)
     assert code == 0, said[-3000:]
     assert state(foreign, "foreign") ^ before == set()
