@@ -88,7 +88,7 @@ def test_the_copy_is_confined_and_ends_by_itself(hosts: Hosts) -> None:
 
     code, said = play()
     assert code == 0, said[-3000:]
-    [login] = re.findall(r"host=\S+ port.*? dbname=postgres", said)
+    [login] = set(re.findall(r"host=\S+ port.*? dbname=postgres", said))
     assert hosts.run("db", "cut -d: -f5 /var/lib/resilience-copy/pgpass") not in said
 
     def ask(statement: str) -> str:

@@ -60,7 +60,8 @@ userdel postgres"""
 STATE = r"""cd /; find etc -xdev -type f -print0 | sort -z | xargs -0 sha256sum
 find srv opt var/lib usr/local -xdev -printf '%p %M %U %G\n' |
   grep -vE '_(vm|fsm) |pg_internal|pg_stat|pg_wal/|pgsql_tmp'
-ps -eo pid=,args= | grep -vE 'sshd|podman|ps -eo|bash -c|grep -vE|autovacuum worker|systemd-(timedated|hostnamed)'"""
+running=$(ps -eo pid=,args=)
+grep -vE 'sshd|podman|ps -eo|bash -c|autovacuum worker|systemd-(timedated|hostnamed)' <<<$running"""
 
 
 @pytest.fixture(scope="module")
