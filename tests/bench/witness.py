@@ -68,13 +68,12 @@ class Witness:
     def await_gap(self, since: float, longer: float = 1.0, seconds: float = 30) -> None:
         """Wait until no commit was acknowledged for ``longer`` seconds after ``since``. The gap may be over."""
         end = time.monotonic() + seconds
-        while True:
+        while time.monotonic() < end:
             moments = [since, *(one.moment for one in self.acked() if one.moment > since), time.monotonic()]
             if max(after - before for before, after in itertools.pairwise(moments)) >= longer:
                 return
-            if time.monotonic() > end:
-                raise TimeoutError(f"commits never ceased for {longer} s")
             time.sleep(0.05)
+        raise TimeoutError(f"commits never ceased for {longer} s")
 
     def acked(self) -> list[Attempt]:
         return [one for one in self.attempts if one.acked]
