@@ -14,10 +14,14 @@ from simulation import MEMBERS, Simulation, cluster
 STATE = "/var/lib/fraiseql-resilience"
 DOWN = {name: {"standing": "refused", "receiving_from": None} for name in MEMBERS}
 TARGET = {"timeline": 2, "end_lsn": "0/5", "repo": 1, "set": "F", "reason": "it is in the window"}
+WINDOWS = [
+    {"repo": 1, "timeline": timeline, "from_lsn": "0/1", "from_time": "noon", "to_lsn": end, "to_time": None}
+    for timeline, end in ((1, "0/A1"), (2, "0/B2"))
+]
 ANSWERS = {
     "shell_info descriptor": {"stdout": "descriptor"},
     "command pg_switch_wal": {"stdout": "000000030000000000000005"},
-    "recovery_window_info": {"target": TARGET, "unusable": []},
+    "recovery_window_info": {"target": TARGET, "windows": WINDOWS, "unusable": []},
     "restore_promise_info": {"notes": [], "left_out": []},
     "pgbackrest_restore": {"repo": 1, "set": "F", "size": 1, "free": 9, "tablespaces": []},
     "fencing": {"verdict": "passed"},
@@ -34,6 +38,11 @@ def test_recovery_must_reach_the_wal_that_an_earlier_run_has_copied(tmp_path: Pa
     assert run.given("pgbackrest_restore", "timeline") == [2, 2]
     states = [call["arguments"]["state"] for call in run.asked("received_wal") if not call["check_mode"]]
     assert states == ["measured", "taken", "delivered", "set_aside"], "WAL is removed only after a member has it"
+
+
+def test_the_plan_shows_only_the_window_of_the_timeline_to_follow(tmp_path: Path) -> None:
+    run = Simulation(tmp_path, ANSWERS).playbook("restore", "--check")
+    assert "0/B2" in run.said and "0/A1" not in run.said, run.said
 
 
 @pytest.mark.parametrize(("gateways", "direct"), [([], True), (["observer"], False)])
