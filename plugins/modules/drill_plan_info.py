@@ -104,6 +104,11 @@ repo:
   description: The last repository in an object store, or null.
   type: int
   returned: success
+runbooks:
+  description: The runbooks that match the fault on this cluster. The drill expects one of them to be recognised.
+  type: list
+  elements: str
+  returned: success
 lines:
   description: The plan for people.
   type: list

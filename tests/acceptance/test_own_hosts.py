@@ -110,7 +110,7 @@ def test_a_small_layout_is_drilled_although_its_members_have_every_function(buil
         site.unmark(*HOSTS[:count])
         begin(site, *HOSTS[:count])
         allow(site)
-        for scenario in ("primary_host_lost", *{2: ["standby_lost", "store_unreachable"], 3: ["gateway_down"]}[count]):
+        for scenario in ("primary_host_lost", "standby_lost", "store_unreachable", "gateway_down"):
             drilled(site, scenario)
 
 

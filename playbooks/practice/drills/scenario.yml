@@ -83,8 +83,9 @@
         drill_checks: "{{ scenario_checks + ([named_first] if signs else []) }}"
         named_first:
           name: its_runbook_is_named_first
-          verdict: "{{ 'passed' if recognised.recognised and recognised.ranked[0].runbook == resilience_scenario else 'failed' }}"
+          verdict: "{{ 'passed' if recognised.recognised and recognised.ranked[0].runbook in drill_plan.runbooks else 'failed' }}"
           reason: >-
             after {{ recognised.seconds }} s {{ recognised.ranked[0].runbook | default('nothing') }} was the likeliest
-            of {{ recognised.ranked | length }} runbooks, and was {{ '' if recognised.recognised else 'not ' }}recognised
+            of {{ recognised.ranked | length }} runbooks, and was {{ '' if recognised.recognised else 'not ' }}recognised;
+            expected: {{ drill_plan.runbooks | join(' or ') }}
         drill_not_tested: "{{ expected.not_tested }}"

@@ -114,6 +114,13 @@ class Request:
         return self.needs_person if self.victims else self.scenario not in ("planned_switchover", "incident")
 
     @property
+    def may_block_commits(self) -> bool:
+        """Whether the fault stops a standby, although commits need every synchronous one."""
+        quorum = self.layout["hosts"][self.cluster["primary"]]["quorum"]
+        has_no_spare = self.cluster["engine"] == "manual" and 0 < quorum["needed"] == len(quorum["confirmers"])
+        return self.scenario == "standby_lost" and has_no_spare
+
+    @property
     def protection(self) -> str:
         return str(self.layout["hosts"][self.cluster["primary"]]["settings"]["resilience_protection"])
 
@@ -140,6 +147,7 @@ def plan(request: Request) -> dict[str, t.Any]:
         "repo": next(reversed(_stores(request)), None),
         "lines": list(_lines(request, seconds)), "not_tested": list(_not_tested(request)),
         "assumed": [AT_ONCE] * request.stands_in_for_person,
+        "runbooks": [request.scenario, *["confirmers_lost"] * request.may_block_commits],
     }  # fmt: skip
 
 
@@ -262,9 +270,7 @@ def _lines(request: Request, seconds: int) -> t.Iterator[str]:
 
 
 def _outage(request: Request, scenario: Scenario) -> str:
-    quorum = request.layout["hosts"][request.cluster["primary"]]["quorum"]
-    has_no_spare = request.cluster["engine"] == "manual" and 0 < quorum["needed"] == len(quorum["confirmers"])
-    if request.scenario == "standby_lost" and has_no_spare:
+    if request.may_block_commits:
         return "commits are blocked until the standby is back, if it is one that they wait for"
     known = (request.status or {}).get("disasters", [])
     last = next((one for one in known if one["scenario"] == request.scenario and one["drills"]), None)

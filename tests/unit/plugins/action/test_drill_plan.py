@@ -50,6 +50,23 @@ def test_the_plan_says_if_the_drill_stands_in_for_a_person(scenario: str, engine
 
 
 @pytest.mark.parametrize(
+    ("scenario", "members", "engine", "blocks"),
+    [
+        ("standby_lost", ["pg-a1", "pg-a2"], "manual", True),
+        ("standby_lost", ["pg-a1", "pg-a2", "pg-a3"], "manual", False),
+        ("standby_lost", ["pg-a1", "pg-a2"], "patroni", False),
+        ("gateway_down", ["pg-a1", "pg-a2"], "manual", False),
+    ],
+)
+def test_blocked_commits_are_announced_and_their_runbook_may_be_recognised(
+    scenario: str, members: list[str], engine: str, blocks: bool
+) -> None:
+    planned = plan(request(scenario, members, cluster={"primary": "pg-a1", "engine": engine}))
+    assert planned["runbooks"] == ([scenario, "confirmers_lost"] if blocks else [scenario])
+    assert any("commits are blocked" in line for line in planned["lines"]) == blocks
+
+
+@pytest.mark.parametrize(
     ("asked", "words"),
     [
         (request("primary_crash", allowed=[]), "does not allow"),
