@@ -109,6 +109,10 @@ runbooks:
   type: list
   elements: str
   returned: success
+may_block_commits:
+  description: Whether commits may wait for a standby that the fault stops. Clients may then give up.
+  type: bool
+  returned: success
 lines:
   description: The plan for people.
   type: list

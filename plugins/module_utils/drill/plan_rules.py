@@ -148,6 +148,7 @@ def plan(request: Request) -> dict[str, t.Any]:
         "lines": list(_lines(request, seconds)), "not_tested": list(_not_tested(request)),
         "assumed": [AT_ONCE] * request.stands_in_for_person,
         "runbooks": [request.scenario, *["confirmers_lost"] * request.may_block_commits],
+        "may_block_commits": request.may_block_commits,
     }  # fmt: skip
 
 
@@ -286,6 +287,8 @@ def _loss(request: Request) -> str:
 
 
 def _not_tested(request: Request) -> t.Iterator[str]:
+    if request.may_block_commits:
+        yield AT_ONCE
     if request.scenario == "primary_host_lost" and request.is_cut:
         yield "The loss of the primary's disks, and a new host in its place"
     if request.scenario == "spare_restore":

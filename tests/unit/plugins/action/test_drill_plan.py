@@ -13,7 +13,12 @@ from described import described
 
 from ansible_collections.fraiseql.resilience.plugins.filter.drill_pages import drill_pages
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
-from ansible_collections.fraiseql.resilience.plugins.module_utils.drill.plan_rules import OWN_HOSTS, Request, plan
+from ansible_collections.fraiseql.resilience.plugins.module_utils.drill.plan_rules import (
+    AT_ONCE,
+    OWN_HOSTS,
+    Request,
+    plan,
+)
 
 VERIFIED = {"name": "restore test", "code": "restore_test", "verdict": "passed", "reason": ""}
 READY = {"verdict": "passed", "checks": [VERIFIED], "unproven": [], "disasters": []}
@@ -63,6 +68,7 @@ def test_blocked_commits_are_announced_and_their_runbook_may_be_recognised(
 ) -> None:
     planned = plan(request(scenario, members, cluster={"primary": "pg-a1", "engine": engine}))
     assert planned["runbooks"] == ([scenario, "confirmers_lost"] if blocks else [scenario])
+    assert planned["may_block_commits"] == (AT_ONCE in planned["not_tested"]) == blocks
     assert any("commits are blocked" in line for line in planned["lines"]) == blocks
 
 
