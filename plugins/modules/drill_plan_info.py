@@ -109,8 +109,8 @@ runbooks:
   type: list
   elements: str
   returned: success
-may_block_commits:
-  description: Whether commits may wait for a standby that the fault stops. Clients may then give up.
+blocks_commits:
+  description: Whether commits wait for a standby that the fault stops. Clients may then give up.
   type: bool
   returned: success
 lines:

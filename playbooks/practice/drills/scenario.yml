@@ -78,7 +78,7 @@
       vars:
         expected: "{{ lookup('fraiseql.resilience.runbook', resilience_scenario).drill }}"
         outage_expected: "{{ expected.outage }}"
-        failures_allowed: "{{ expected.failures or drill_plan.may_block_commits }}"
+        failures_allowed: "{{ expected.failures or drill_plan.blocks_commits }}"
         required_phases: [t3]
         drill_checks: "{{ scenario_checks + ([named_first] if signs else []) }}"
         named_first:

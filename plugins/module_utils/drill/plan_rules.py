@@ -121,6 +121,13 @@ class Request:
         return self.scenario == "standby_lost" and has_no_spare
 
     @property
+    def blocks_commits(self) -> bool:
+        """Whether they wait for the stopped standby, whichever it is. Only then may a client give up."""
+        primary = self.cluster["primary"]
+        confirmers = self.layout["hosts"][primary]["quorum"]["confirmers"]
+        return self.may_block_commits and {*self.layout["members"]} <= {primary, *confirmers}
+
+    @property
     def protection(self) -> str:
         return str(self.layout["hosts"][self.cluster["primary"]]["settings"]["resilience_protection"])
 
@@ -148,7 +155,7 @@ def plan(request: Request) -> dict[str, t.Any]:
         "lines": list(_lines(request, seconds)), "not_tested": list(_not_tested(request)),
         "assumed": [AT_ONCE] * request.stands_in_for_person,
         "runbooks": [request.scenario, *["confirmers_lost"] * request.may_block_commits],
-        "may_block_commits": request.may_block_commits,
+        "blocks_commits": request.blocks_commits,
     }  # fmt: skip
 
 

@@ -68,8 +68,13 @@ def test_blocked_commits_are_announced_and_their_runbook_may_be_recognised(
 ) -> None:
     planned = plan(request(scenario, members, cluster={"primary": "pg-a1", "engine": engine}))
     assert planned["runbooks"] == ([scenario, "confirmers_lost"] if blocks else [scenario])
-    assert planned["may_block_commits"] == (AT_ONCE in planned["not_tested"]) == blocks
+    assert planned["blocks_commits"] == (AT_ONCE in planned["not_tested"]) == blocks
     assert any("commits are blocked" in line for line in planned["lines"]) == blocks
+
+
+def test_no_client_may_give_up_if_the_stopped_standby_can_be_an_asynchronous_one() -> None:
+    asked = request("standby_lost")
+    assert not plan(replace(asked, layout={**asked.layout, "members": ["pg-a1", "pg-a2", "pg-b1"]}))["blocks_commits"]
 
 
 @pytest.mark.parametrize(
