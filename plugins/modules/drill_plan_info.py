@@ -109,6 +109,10 @@ runbooks:
   type: list
   elements: str
   returned: success
+standby:
+  description: The member that the drill V(standby_lost) stops, or null if there is no standby.
+  type: str
+  returned: success
 blocks_commits:
   description: Whether commits wait for a standby that the fault stops. Clients may then give up.
   type: bool

@@ -33,6 +33,8 @@ SCENARIOS = (
 )  # fmt: skip
 OPEN = re.compile(r"incident is open: ([\w-]+)")
 KILLS, LIMIT = 20, 15
+#: Seconds after which a client of the drill standby_lost gives up.
+PATIENCE = 35
 #: Prints each fault that is in effect on a host. It does not ask the collection's own records.
 FAULTS = """
 nft list tables | grep resilience_fault
@@ -71,9 +73,24 @@ def drilled(site: SmallSite, scenario: str) -> dict[str, t.Any]:
         site.succeed("incident", incident_mode="closed", incident=found[1])
     if done.returncode != 0:
         pytest.fail(done.stdout[-5000:], pytrace=False)
+    return passed_report(site, scenario)
+
+
+def passed_report(site: SmallSite, scenario: str) -> dict[str, t.Any]:
     report = json.loads((max(site.home.glob("**/evidence/*-drill-*")) / "report.json").read_text(encoding="utf-8"))
     assert (report["scenario"], report["verdict"], report["evidence"]["signed"]) == (scenario, "passed", True)
     return dict(report)
+
+
+@contextlib.contextmanager
+def drill_at(site: SmallSite, task: str, **variables: t.Any) -> t.Iterator[subprocess.Popen[bytes]]:
+    """A running drill that has just reached this task."""
+    log = site.home / "commands.log"
+    start = log.stat().st_size
+    with site.started("drill", confirm=CLUSTER, **variables) as process:
+        assert eventually(lambda: task.encode() in log.read_bytes()[start:] or process.poll() is not None, seconds=600)
+        assert process.poll() is None, log.read_bytes()[start:].decode()[-3000:]
+        yield process
 
 
 def test_each_allowed_drill_passes_and_counts_as_proof(built: Path, record_property: Record) -> None:
@@ -110,8 +127,21 @@ def test_a_small_layout_is_drilled_although_its_members_have_every_function(buil
         site.unmark(*HOSTS[:count])
         begin(site, *HOSTS[:count])
         allow(site)
+        if count == 2:
+            check_late_recovery(site)
         for scenario in ("primary_host_lost", "standby_lost", "store_unreachable", "gateway_down"):
             drilled(site, scenario)
+
+
+def check_late_recovery(site: SmallSite) -> None:
+    """Commits need the only standby, as the plan says. So clients that give up do not fail the drill."""
+    task = "Find the runbook that matches the cluster's state"
+    with drill_at(site, task, scenario="standby_lost", drill_max_outage_seconds=600) as process:
+        process.send_signal(signal.SIGSTOP)
+        time.sleep(PATIENCE + 5)
+        process.send_signal(signal.SIGCONT)
+    transactions = passed_report(site, "standby_lost")["transactions"]
+    assert process.returncode == 0 and transactions["failed"] + transactions["unknown"] > 0
 
 
 def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT) -> bool:
@@ -120,12 +150,8 @@ def kill_drill(site: SmallSite, scenario: str, after: float, limit: int = LIMIT)
     :param after: seconds since the playbook began to inject the fault.
     :return: False if the drill had ended before.
     """
-    log = site.home / "commands.log"
-    start = log.stat().st_size
-    with site.started("drill", confirm=CLUSTER, scenario=scenario, drill_max_outage_seconds=limit) as process:
-        ready = b"Inject a fault that the host ends by itself"
-        assert eventually(lambda: ready in log.read_bytes()[start:] or process.poll() is not None, seconds=600)
-        assert process.poll() is None, log.read_bytes()[start:].decode()[-3000:]
+    task = "Inject a fault that the host ends by itself"
+    with drill_at(site, task, scenario=scenario, drill_max_outage_seconds=limit) as process:
         with contextlib.suppress(subprocess.TimeoutExpired):
             process.wait(after)
             return False

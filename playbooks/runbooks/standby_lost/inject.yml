@@ -8,8 +8,7 @@
       ansible.builtin.include_tasks: ../../practice/tasks/fault.yml
       vars:
         fault: standby_lost
-        host: "{{ standby }}"
-        detail: "{{ standby }} is stopped"
+        host: "{{ drill_plan.standby }}"
+        detail: "{{ drill_plan.standby }} is stopped"
         made: systemctl stop "$(member unit)"
         undone: start_member
-        standby: "{{ cluster.members | map(attribute='name') | reject('==', cluster.primary) | last }}"

@@ -36,7 +36,7 @@ OWN_HOSTS: t.Final = {
         "{hosts} is cut off, and its postmaster killed; disks stay", FAILOVER, "primary", "t7"
     ),
     "region_lost": Scenario("{hosts} are cut off from all other hosts", FAILOVER, "region", "t7"),
-    "standby_lost": Scenario("PostgreSQL stops on one standby", "none", proof="t9"),
+    "standby_lost": Scenario("PostgreSQL stops on the standby {standby}", "none", proof="t9"),
     "gateway_down": Scenario(
         "PgBouncer stops on every gateway", "until the runbook starts it: some seconds", proof="t7"
     ),
@@ -114,18 +114,16 @@ class Request:
         return self.needs_person if self.victims else self.scenario not in ("planned_switchover", "incident")
 
     @property
-    def may_block_commits(self) -> bool:
-        """Whether the fault stops a standby, although commits need every synchronous one."""
-        quorum = self.layout["hosts"][self.cluster["primary"]]["quorum"]
-        has_no_spare = self.cluster["engine"] == "manual" and 0 < quorum["needed"] == len(quorum["confirmers"])
-        return self.scenario == "standby_lost" and has_no_spare
+    def standby(self) -> str | None:
+        """The member that standby_lost stops."""
+        return next((name for name in reversed(self.layout["members"]) if name != self.cluster["primary"]), None)
 
     @property
     def blocks_commits(self) -> bool:
-        """Whether they wait for the stopped standby, whichever it is. Only then may a client give up."""
-        primary = self.cluster["primary"]
-        confirmers = self.layout["hosts"][primary]["quorum"]["confirmers"]
-        return self.may_block_commits and {*self.layout["members"]} <= {primary, *confirmers}
+        """Whether the fault stops a standby that every commit waits for. Only then may a client give up."""
+        quorum = self.layout["hosts"][self.cluster["primary"]]["quorum"]
+        has_no_spare = self.cluster["engine"] == "manual" and quorum["needed"] == len(quorum["confirmers"])
+        return self.scenario == "standby_lost" and has_no_spare and self.standby in quorum["confirmers"]
 
     @property
     def protection(self) -> str:
@@ -154,8 +152,8 @@ def plan(request: Request) -> dict[str, t.Any]:
         "repo": next(reversed(_stores(request)), None),
         "lines": list(_lines(request, seconds)), "not_tested": list(_not_tested(request)),
         "assumed": [AT_ONCE] * request.stands_in_for_person,
-        "runbooks": [request.scenario, *["confirmers_lost"] * request.may_block_commits],
-        "blocks_commits": request.blocks_commits,
+        "runbooks": [request.scenario, *["confirmers_lost"] * request.blocks_commits],
+        "standby": request.standby, "blocks_commits": request.blocks_commits,
     }  # fmt: skip
 
 
@@ -259,7 +257,7 @@ def _lines(request: Request, seconds: int) -> t.Iterator[str]:
         yield f"Fault: {request.scenario} {request.kind}".rstrip() + ". It may destroy data, so only a lab runs it."
         return
     scenario, victims = OWN_HOSTS[request.scenario], request.victims
-    yield f"Fault: {scenario.fault.format(hosts=', '.join(victims))}."
+    yield f"Fault: {scenario.fault.format(hosts=', '.join(victims), standby=request.standby)}."
     yield f"Expected outage: {_outage(request, scenario)}."
     yield f"Possible loss: {_loss(request)}."
     if not scenario.fault.startswith("none"):
@@ -278,8 +276,8 @@ def _lines(request: Request, seconds: int) -> t.Iterator[str]:
 
 
 def _outage(request: Request, scenario: Scenario) -> str:
-    if request.may_block_commits:
-        return "commits are blocked until the standby is back, if it is one that they wait for"
+    if request.blocks_commits:
+        return "commits are blocked until the standby is back"
     known = (request.status or {}).get("disasters", [])
     last = next((one for one in known if one["scenario"] == request.scenario and one["drills"]), None)
     return scenario.outage + (f". Earlier drills took up to {last['longest_seconds']:.1f} s" if last else "")
@@ -294,7 +292,7 @@ def _loss(request: Request) -> str:
 
 
 def _not_tested(request: Request) -> t.Iterator[str]:
-    if request.may_block_commits:
+    if request.blocks_commits:
         yield AT_ONCE
     if request.scenario == "primary_host_lost" and request.is_cut:
         yield "The loss of the primary's disks, and a new host in its place"

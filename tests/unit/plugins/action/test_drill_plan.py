@@ -72,9 +72,20 @@ def test_blocked_commits_are_announced_and_their_runbook_may_be_recognised(
     assert any("commits are blocked" in line for line in planned["lines"]) == blocks
 
 
-def test_no_client_may_give_up_if_the_stopped_standby_can_be_an_asynchronous_one() -> None:
+@pytest.mark.parametrize(
+    ("members", "standby", "blocks"),
+    [
+        (["pg-a1", "pg-a2", "pg-b1"], "pg-b1", False),
+        (["pg-a1", "pg-b1", "pg-a2"], "pg-a2", True),
+        (["pg-b1", "pg-a2", "pg-a1"], "pg-a2", True),
+    ],
+)
+def test_with_mixed_standbys_the_stopped_one_decides(members: list[str], standby: str, blocks: bool) -> None:
     asked = request("standby_lost")
-    assert not plan(replace(asked, layout={**asked.layout, "members": ["pg-a1", "pg-a2", "pg-b1"]}))["blocks_commits"]
+    planned = plan(replace(asked, layout={**asked.layout, "members": members}))
+    assert (planned["standby"], planned["blocks_commits"]) == (standby, blocks)
+    assert ("confirmers_lost" in planned["runbooks"]) == blocks
+    assert standby in planned["lines"][0]
 
 
 @pytest.mark.parametrize(
