@@ -28,8 +28,6 @@ from labs import TOP
 from standing import Standing
 
 RUNS, PAGE = TOP / "records" / "runs.json", TOP / "docs" / "proof.md"
-#: A run that is killed has recorded all but this much of its time.
-NOTE_SECONDS = 10
 SOAK_HOURS = 0.25
 LAB = ("RESILIENCE_LAB=build/proof", "LAB=-e lab_name=proof -e lab_subnet=198.19.24.0/22")
 WITH_PATRONI = ("fast_failover", "patroni_switchover")
@@ -153,17 +151,17 @@ def make(part: str, *commands: Command) -> bool:
     code = None
     while code is None:
         with contextlib.suppress(subprocess.TimeoutExpired):
-            code = max(abs(process.wait(NOTE_SECONDS)) for process in started)
+            code = max(abs(process.wait(standing.NOTE_SECONDS)) for process in started)
         results.write(RUNS, {"runs": [*earlier, {**run, "seconds": round(time.monotonic() - begin), "exit": code}]})
     return code == 0
 
 
 def published(tests: t.Sequence[str]) -> Standing:
-    """Write the page. Only a complete proof has a duration."""
+    """Write the page. Only a complete proof has a duration, if `make proof` has run all of it."""
     now = read(tests)
     ours: results.Series = {"proof_tests_passed": [len(tests) - len(now.unproven)]}
     if now.is_complete:
-        ours["proof_hours"] = [round(now.hours, 2)]
+        ours |= {} if now.hours is None else {"proof_hours": [round(now.hours, 2)]}
         make("figures", ["bench", "BUSY=1", f"ONLY={COUNTS}"])
     results.keep(ours, {"proof_tests_passed": [len(tests)]}, "make proof", now.product)
     now = read(tests)

@@ -8,12 +8,15 @@ from __future__ import annotations
 import collections
 import typing as t
 from dataclasses import dataclass
+from datetime import datetime
 
 import verdicts
 from benchmarks_page import ALONE, SHOWN, Row, target, told
 
 #: Steps in a row without a finding.
 SOAK_STEPS = 300
+#: A run that is killed has recorded all but this much of its time.
+NOTE_SECONDS = 10
 #: Rounds of each time. A single drill is only pictured.
 ROUNDS, PICTURED = 5, "first_drill_outage_seconds"
 
@@ -92,11 +95,29 @@ class Standing:
         return bool(self.tests) and not self.unproven and not self.unmeasured and self.soak_steps >= SOAK_STEPS
 
     @property
-    def hours(self) -> float:
-        return float(sum(run["seconds"] for run in self.own(self.runs))) / 3600
+    def hours(self) -> float | None:
+        """The time of all runs of `make proof`. None if a result came from another command, whose time is not known."""
+        runs = self.own(self.runs)
+        shown = {figure for figures in (SHOWN | ALONE).values() for figure in figures}
+        dates = [row["date"] for row in verdicts.newest(self.verdicts, self.product)]
+        dates += [row["measured_at"] for row in self.own(self.figures) if row["id"] in shown]
+        # A round of the soak has no date. The engines run side by side.
+        soaked = collections.Counter[str]()
+        for row in self.soak:
+            soaked[row["engine"]] += int(row["minutes"] * 60)
+        if max(soaked.values(), default=0) > sum(run["seconds"] for run in runs if run["part"] == "soak"):
+            return None
+        if not all(any(is_during(run, date) for run in runs) for date in dates):
+            return None
+        return float(sum(run["seconds"] for run in runs)) / 3600
 
     def own(self, rows: t.Iterable[Row]) -> list[Row]:
         return [row for row in rows if row.get("product") == self.product]
+
+
+def is_during(run: Row, date: str) -> bool:
+    after = datetime.fromisoformat(date) - datetime.fromisoformat(run["began"])
+    return bool(0 <= after.total_seconds() <= run["seconds"] + NOTE_SECONDS)
 
 
 def is_sound(row: Row) -> bool:

@@ -17,7 +17,7 @@ def runs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     (tmp_path / "Makefile").write_text("noted:\n\tuntil grep -qs null runs.json; do sleep 0.05; done\nfail:\n\tfalse\n")
     monkeypatch.setattr(proof, "TOP", tmp_path)
     monkeypatch.setattr(proof, "RUNS", tmp_path / "runs.json")
-    monkeypatch.setattr(proof, "NOTE_SECONDS", 0.05)
+    monkeypatch.setattr(proof.standing, "NOTE_SECONDS", 0.05)
     return proof.RUNS
 
 

@@ -14,17 +14,18 @@ import standing
 from benchmarks_page import ALONE, SHOWN
 from standing import Standing
 
+NOON = "2027-01-05T12:00:00Z"
 ONES = {figure: [1.0] * 5 for figures in (SHOWN | ALONE).values() for figure in figures}
 
 
 def verdict(test: str, outcome: str = "passed", product: str = "this") -> dict[str, str]:
-    return {"test": test, "verdict": outcome, "product": product, "date": "today"}
+    return {"test": test, "verdict": outcome, "product": product, "date": NOON}
 
 
 def figures(
     product: str, peers: results.Series, ours: results.Series = ONES, command: str = "make bench"
 ) -> list[dict[str, t.Any]]:
-    return results.updated({}, ours, peers, {}, "today", command, product)["results"]
+    return results.updated({}, ours, peers, {}, NOON, command, product)["results"]
 
 
 ONE, TWO = verdict("a.py::one"), verdict("b.py::two")
@@ -72,7 +73,26 @@ def test_failures_stay_on_the_page_after_a_later_pass() -> None:
     assert [text in page for text in ("a.py::one", "off primary", "make bench", "b.py")] == [True, True, True, False]
 
 
+def run(part: str, product: str = "this", began: str = NOON, code: int | None = 0) -> dict[str, t.Any]:
+    return {"product": product, "part": part, "began": began, "seconds": 1800, "exit": code}
+
+
+SOAKED = [{"engine": "manual", "minutes": 25}, {"engine": "patroni", "minutes": 25}]
+RUNS = [run("tests", code=None), run("soak"), run("figures", code=2), run("tests", "earlier")]
+TIMED = replace(COMPLETE, soak=SOAKED, runs=RUNS)
+
+
 def test_stopped_and_failed_runs_of_this_product_count_as_time() -> None:
-    runs = [{"product": product, "seconds": 1800, "exit": code} for product, code in
-            (("this", None), ("this", 2), ("this", 0), ("earlier", 0))]  # fmt: skip
-    assert replace(COMPLETE, runs=runs).hours == 1.5
+    assert TIMED.hours == 1.5
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"verdicts": [ONE, TWO | {"date": "2027-01-05T11:59:00Z"}]},
+        {"figures": [row | {"measured_at": "2027-01-05T12:31:00Z"} for row in TIMED.figures]},
+        {"soak": SOAKED * 2},
+    ],
+)
+def test_a_proof_with_a_result_of_another_command_has_no_duration(change: dict[str, t.Any]) -> None:
+    assert replace(TIMED, **change).hours is None
