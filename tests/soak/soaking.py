@@ -34,6 +34,7 @@ SELECT sum(balance), count(*) FILTER (WHERE balance <> 1000 + coalesce(moved, 0)
 """
 #: Sorted, because a restored table may have its rows in another order. pg_dump writes a new key into each dump.
 CONTENT = """
+exec 2>/tmp/pg_dump.errors
 for name in bank shop fleet; do pg_dump --exclude-schema=live --restrict-key=same $name || exit; done | sort | uniq -c
 """
 AS_GATEWAY = "curl --silent --fail --max-time 10 localhost:8008/replica"
@@ -117,10 +118,13 @@ class Soak:
         for standby in set(members) - {primary}:
             if not eventually(functools.partial(self.machines.said, standby, AS_GATEWAY), seconds=HEALTHY_SECONDS):
                 raise Unhealthy(f"the health agent of {standby} keeps gateways away")
-        content = {member: frozenset((self.machines.said(member, CONTENT) or "").splitlines()) for member in members}
-        if not all(content.values()):
-            raise Unhealthy(f"pg_dump fails on {[member for member in members if not content[member]]}")
+        content = {member: self.content(member) for member in members}
         return Reading(now, self.transfers(primary), {member: self.money(member) for member in members}, content)
+
+    def content(self, member: str) -> frozenset[str]:
+        if not (dump := self.machines.said(member, CONTENT)):
+            raise Unhealthy(f"pg_dump fails on {member}: {self.machines.said(member, 'cat /tmp/pg_dump.errors')}")
+        return frozenset(dump.splitlines())
 
     def transfers(self, member: str) -> frozenset[str]:
         return frozenset(self.ask(member, "SELECT id FROM transfer", "bank").split())
