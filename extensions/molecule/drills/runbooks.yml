@@ -6,6 +6,10 @@
   vars:
     top: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}"
     lab: "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
+    # By scenario of molecule: each runbook, and the mode of its drill.
+    runbooks:
+      bookworm: [[gateway_down, ""], [replay_paused, hand]]
+      patroni: [[etcd_lost, ""]]
   tasks:
     - name: Drill a runbook
       ansible.builtin.command:
@@ -19,7 +23,5 @@
           - --extra-vars=@{{ top }}/extensions/molecule/vars/timers.yml
           - --extra-vars=resilience_scenario={{ item.0 }} resilience_drill_mode={{ item.1 }}
           - fraiseql.resilience.drill
-      loop:
-        - [gateway_down, ""]
-        - [replay_paused, hand]
+      loop: "{{ runbooks[lab] }}"
       changed_when: true

@@ -6,7 +6,7 @@ scenario:
     - create
     - converge
     - idempotence
-    - side_effect ../drills/etcd_lost.yml
+    - side_effect ../drills/runbooks.yml
     - verify ../../../tests/lab ../../../tests/evidence
     - destroy
 verifier:
