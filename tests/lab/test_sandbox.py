@@ -38,8 +38,13 @@ ADOPTED = {
     "gateways": ["haproxy.service", "pgbouncer.service"],
     "stores": ["minio.service"],
 }
-#: What a service is for. This one puts configuration files back, as their owners. Only a trial of a change installs it.
-NEEDED = {"resilience-configuration.service": {"writes", "gains"}}
+#: What a service is for.
+NEEDED = {
+    # It puts configuration files back, as their owners. Only a trial of a change installs it.
+    "resilience-configuration.service": {"writes", "gains"},
+    # It has no sandbox: see the limits in SECURITY.md.
+    "resilience-keep-rows@.service": {"writes", "reads", "gains"},
+}
 
 
 @pytest.fixture(scope="module", params=["members", "repositories", "gateways", "stores"])

@@ -19,8 +19,9 @@ WIRE = Path(__file__).resolve().parent / "wire.py"
 #: Seconds after which the capture ends, even if the test was killed.
 SECONDS = 300
 POSTGRES, BOUNCER, PGBACKREST, HEALTH, SSH, CONTROL = 5432, 6432, 8432, 8008, 22, 8999
-#: The health agent's status is public. SSH has its own encryption.
-PLAIN = {HEALTH, SSH, CONTROL}
+FAST_FAILOVER = 8012
+#: The health agent's status is public, and SECURITY.md has the limit of the fast failover. SSH has its own encryption.
+PLAIN = {HEALTH, FAST_FAILOVER, SSH, CONTROL}
 #: Shorter secrets could appear by chance.
 SECRET_LENGTH = 12
 LISTEN = f"import socket; s = socket.create_server(('', {CONTROL})); s.settimeout(20); c, _ = s.accept(); c.recv(100)"
@@ -116,7 +117,7 @@ def test_no_row_and_no_secret_is_sent_unencrypted(wire: Wire) -> None:
     assert [flow for flow in wire.flows if set(flow["words"]) - {wire.in_clear}] == []
 
 
-def test_all_traffic_except_health_and_ssh_is_tls(wire: Wire) -> None:
+def test_all_traffic_except_that_of_the_known_plain_ports_is_tls(wire: Wire) -> None:
     assert [flow for flow in wire.flows if flow["clear"] and PLAIN.isdisjoint(flow["flow"])] == []
 
 
