@@ -8,11 +8,13 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import time
 import typing as t
 from pathlib import Path
+from unittest import mock
 
 import labs
 import trustme
@@ -44,13 +46,12 @@ class Hosts:
     @contextlib.contextmanager
     def of(cls, folder: Path) -> t.Iterator[Hosts]:
         """Provide containers of the lab's image, and remove them at the end. No lab is started."""
-        labs.play("lab_up", "localhost,", labs.LAB | {"lab_directory": f"{folder}/lab"}, "--skip-tags", "lab_run")
-        environment = {**os.environ, "CONTAINERS_CONF": f"{folder}/lab/containers.conf"}
-        listed = subprocess.run(
-            ["podman", "images", "--filter", f"reference={REPOSITORY}", "--format", "{{.Repository}}:{{.Tag}}"],
-            env=environment, check=True, capture_output=True, text=True,
-        )  # fmt: skip
-        made = cls(folder, environment, listed.stdout.split()[0])
+        lab, log = labs.LAB | {"lab_directory": f"{folder}/lab"}, folder / "lab_up.log"
+        with mock.patch.dict(os.environ, ANSIBLE_LOG_PATH=str(log)):
+            labs.play("lab_up", "localhost,", lab, "--skip-tags", "lab_run", "--verbose")
+        # Other labs have left images with other packages.
+        [image] = set(re.findall(rf"{REPOSITORY}:\w+-\w+", log.read_text(encoding="utf-8")))
+        made = cls(folder, {**os.environ, "CONTAINERS_CONF": f"{folder}/lab/containers.conf"}, image)
         try:
             yield made
         finally:
