@@ -145,8 +145,8 @@ def make(part: str, *commands: Command) -> bool:
         "command": " & ".join(shlex.join(["make", *command]) for command in commands),
     }  # fmt: skip
     print(run["command"], flush=True)
-    # Variables of `make proof` would reach each of these commands.
-    clean = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "ONLY"))}
+    # Variables of `make proof` would reach each of these commands. Its PYTHONPATH would hide Debian's package patroni.
+    clean = {name: value for name, value in os.environ.items() if not name.startswith(("MAKE", "ONLY", "PYTHONPATH"))}
     started = [subprocess.Popen(["make", *one], cwd=TOP, env=clean, stdin=subprocess.DEVNULL) for one in commands]
     code = None
     while code is None:
