@@ -127,6 +127,8 @@ def for_lab(command: Printed, inventory: str) -> str | None:
         for word in command.words
     ]
     excluded = ".".join(command.playbook.split(".")[:2]) in NOT_IN_LAB
+    # A list such as db1,db2, names the reader's own hosts. The tests of small sites and foreign clusters have those.
+    excluded = excluded or any(word.endswith(",") for word in words)
     if excluded or any("<" in word or "$" in word or word.startswith("@") for word in words):
         return None
     return shlex.join(words)

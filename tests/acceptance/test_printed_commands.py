@@ -25,7 +25,12 @@ MOMENT = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\+00")
 OLD = timedelta(minutes=5)
 
 
-@pytest.mark.parametrize("command", in_lab(INVENTORY))
+def named(command: str) -> str:
+    """pytest would number long commands. After an edit of a page, a recorded pass would then count for another one."""
+    return re.sub(r"""['"]|^.*?fraiseql\.resilience\.|resilience_""", "", command)
+
+
+@pytest.mark.parametrize("command", in_lab(INVENTORY), ids=named)
 def test_a_documented_command_works_when_it_is_copied(lab: Lab, tmp_path: Path, command: str) -> None:
     moment = f"{datetime.now(timezone.utc) - OLD:%Y-%m-%d %H:%M:%S}+00"
     copied = MOMENT.sub(moment, command.replace(INVENTORY, str(lab.directory / INVENTORY)))

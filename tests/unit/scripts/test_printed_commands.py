@@ -27,6 +27,10 @@ def test_commands_are_found_in_blocks_and_sentences() -> None:
     )
 
 
+def test_a_lab_runs_no_command_for_the_hosts_of_a_reader() -> None:
+    assert for_lab(Printed("page", ("ansible-playbook", "-i", "db1,db2,", "fraiseql.resilience.assess")), "lab") is None
+
+
 @pytest.mark.parametrize(
     ("command", "reason"),
     [
