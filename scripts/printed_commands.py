@@ -46,6 +46,7 @@ NOT_IN_LAB = {
     "exercise": "needs a continuity plan: tests/unit/plugins/action/test_continuity.py",
     "runbooks.application_crashed": "needs the application: drill application_crashed",
     "runbooks.dependency_lost": "needs the application: drill dependency_lost",
+    "runbooks.etcd_lost": "needs Patroni: drill etcd_lost",
     "drill_summary": "needs a series of drills: make drill",
 }
 
