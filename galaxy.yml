@@ -47,6 +47,7 @@ build_ignore:
   - make
   - pyproject.toml
   - records
+  - reports
   - requirements-dev.txt
   - requirements.txt
   - scripts
