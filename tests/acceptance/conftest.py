@@ -14,6 +14,8 @@ from a saved copy (saved_lab.py).
 from __future__ import annotations
 
 import contextlib
+import fcntl
+import functools
 import os
 import typing as t
 from pathlib import Path
@@ -45,10 +47,21 @@ def pytest_runtest_makereport(item: pytest.Item) -> object:
     return report
 
 
+@functools.cache
+def claim(name: str) -> None:
+    """Keep this name until the tests end. Tests of a second checkout would remove the lab in the middle of a test."""
+    lock = os.open(f"/run/lock/fraiseql-resilience-lab-{name}", os.O_RDONLY | os.O_CREAT, 0o644)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        pytest.exit(f"Other tests use the lab {name}. Nothing was changed. Next: wait for them, and run this again")
+
+
 def created(lab: dict[str, t.Any]) -> t.Iterator[Lab]:
     if given := os.environ.get("RESILIENCE_LAB"):
         yield Lab(Path(given))
         return
+    claim(lab["lab_name"])
     saved = SavedLab.of(lab)
     try:
         saved.ensure()
