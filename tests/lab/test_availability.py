@@ -37,20 +37,25 @@ def seen_well(lab: Lab, member: str, name: str) -> bool:
     return component(lab, member, name)["own"] in {"pass", "warn"}
 
 
-def test_the_report_shows_an_outage_with_its_duration(lab: Lab, tmp_path: Path) -> None:
-    primary = lab.primary
-    begin = time.time()
+def test_the_report_shows_an_outage_with_its_duration(lab: Lab, tmp_path: Path, wait: t.Callable[..., t.Any]) -> None:
+    primary, login = lab.primary, {**lab.login("probe"), **lab.entrance, "dbname": "resilience"}
+    # On a busy machine, the outage may begin later and last longer than planned. So a second client measures it.
+    asked = time.time()
     with lab.frozen(primary):
+        begin = time.time()
         time.sleep(FAULT_SECONDS)
-    time.sleep(5)
+    assert wait(lambda: lab.client("SELECT pg_current_xact_id()", **login).rows, seconds=120)
+    end = time.time()
+    newest = f"cat {RECORD}/open.json"
+    assert wait(lambda: json.loads(lab.said("observer", newest))["outcome"] == "committed", seconds=60)
     played = lab.play("availability_report", tmp_path / "evidence", report_directory=str(tmp_path), confirm=None)
     assert played.rc == 0, played.said
     [told] = tmp_path.glob("availability-lab-*.json")
     report = json.loads(told.read_text(encoding="utf-8"))
     assert report["problems"] == [] and report["transactions"]["committed"] > 10
     # The observer's clock may differ from this host's.
-    [outage] = [one for one in report["outages"] if abs(seconds(one["begin_utc"]) - begin) < 5]
-    assert FAULT_SECONDS - 1.5 <= outage["seconds"] <= FAULT_SECONDS + 5
+    [outage] = [one for one in report["outages"] if asked - 5 < seconds(one["begin_utc"]) < begin + 5]
+    assert FAULT_SECONDS - 1.5 <= outage["seconds"] <= end - asked + 5
     assert outage["transactions_failed"] >= 1 and outage["operation"] is None
     assert told.with_suffix(".html").read_text(encoding="utf-8").count(outage["begin_utc"]) == 1
 
