@@ -9,7 +9,7 @@ options:
   skip_pip_install: true
 dependencies:
   ansible_core:
-    package_pip: ansible-core>=2.19,<2.21
+    package_pip: ansible-core>=2.19,<2.22
   ansible_runner:
     package_pip: ansible-runner>=2.4
   exclude:

@@ -164,7 +164,7 @@ EXECUTION_ENVIRONMENT: t.Final[dict[str, t.Any]] = {
     "images": {"base_image": {"name": "docker.io/library/debian:trixie"}},
     "options": {"package_manager_path": "/usr/bin/apt-get", "skip_pip_install": True},
     "dependencies": {
-        "ansible_core": {"package_pip": "ansible-core>=2.19,<2.21"},
+        "ansible_core": {"package_pip": "ansible-core>=2.19,<2.22"},
         "ansible_runner": {"package_pip": "ansible-runner>=2.4"},
         # Only the lab uses this collection, and only with the Python package cryptography, which ansible-core brings.
         "exclude": {"all_from_collections": ["community.crypto"]},

@@ -27,7 +27,7 @@ author:
 import os
 import typing as t
 
-from ansible import constants, context
+from ansible import constants, context, release
 from ansible.plugins.callback import CallbackBase
 from ansible.utils.vars import load_extra_vars
 
@@ -62,7 +62,16 @@ class CallbackModule(CallbackBase):
         self._failures: dict[str, closing.Failure] = {}
 
     def v2_playbook_on_start(self, playbook: t.Any) -> None:
+        try:
+            self._guard(playbook)
+        except InputError as error:
+            self._end(error)
+        except Exception as error:  # noqa: BLE001 - Ansible would only warn, and go on without these guards
+            self._end(unguarded(error))
+
+    def _guard(self, playbook: t.Any) -> None:
         untrusted.guard_variables()
+        untrusted.guard_statistics()
         if not self._display.verbosity:
             _show_errors_once()
         # Ansible keeps this dictionary, and reads it for each task.
@@ -72,10 +81,7 @@ class CallbackModule(CallbackBase):
         # Only once: before a second playbook, the hosts also have the variables that tasks have set.
         if not self._checked:
             self._checked = True
-            try:
-                _check_variables(playbook, given)
-            except InputError as error:
-                self._end(error)
+            _check_variables(playbook, given)
 
     def v2_playbook_on_play_start(self, play: t.Any) -> None:
         groups = play.get_variable_manager()._inventory.get_groups_dict()
@@ -90,7 +96,7 @@ class CallbackModule(CallbackBase):
         _judge(result, failed=False)
         if result.task.action in EVIDENCE and result.result.get("sealed"):
             self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
-        elif str(result.task.register).endswith(closing.OWN_LINES):
+        elif any(name.endswith(closing.OWN_LINES) for name in _registered(result.task)):
             for one in result.result.get("results", [result.result]):
                 self._messages.append(tuple(closing.of_message(one.get("msg"))))
 
@@ -189,12 +195,17 @@ def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:
     mistake_rules.demand_correct(declared, [] if "awx_workflow_job_id" in given else names, typed, hosts)
 
 
+def _registered(task: t.Any) -> list[str]:
+    """Since ansible-core 2.21, a task can register several variables."""
+    return [task.register] if isinstance(task.register, str) else list(task.register or ())
+
+
 def _judge(result: t.Any, *, failed: bool) -> None:
     # In a loop, each item has reported its own failure.
     failed = failed and not (result.task.loop and "results" in result.result)
     # Any other condition repeats what a module has reported, or was not evaluated because the host was lost.
     judged = result.task.changed_when == [False] or (bool(result.task.changed_when) and "cmd" in result.result)
-    if not result.task_fields.get("check_mode", result.task.check_mode) and changes.may_have_changed(
+    if not result._task_fields.get("check_mode", result.task.check_mode) and changes.may_have_changed(
         result.task.action, result.result, failed=failed, judged=judged
     ):
         changes.note()
@@ -210,6 +221,14 @@ def unreachable(hosts: list[str], observers: set[str]) -> ResilienceError:
     return UnknownError(
         f"this run did not finish, because Ansible cannot reach {names}",
         next_step=f"switch {names} on or repair the connection, then run this command again. {for_good}",
+        next_variables={},
+    )
+
+
+def unguarded(error: Exception) -> ResilienceError:
+    return UnknownError(
+        f"cannot check the variables of this run with ansible-core {release.__version__}: {error!r}",
+        next_step="install an ansible-core that the collection's README.md names, then run this command again",
         next_variables={},
     )
 

@@ -15,6 +15,7 @@ from collections.abc import Mapping
 
 from ansible import constants
 from ansible.plugins import loader
+from ansible.plugins.action import ActionBase
 from ansible.vars import clean
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
@@ -40,8 +41,18 @@ def guard_variables() -> None:
     for name, module in list(sys.modules.items()):
         if name.startswith("ansible.") and vars(module).get("clean_facts") is usual:
             vars(module)["clean_facts"] = clean_facts
-    # AWX gives a job's statistics to the later jobs of its workflow as extra variables.
-    constants.INTERNAL_RESULT_KEYS = (*constants.INTERNAL_RESULT_KEYS, "ansible_stats")
+
+
+def guard_statistics() -> None:
+    """For the rest of this run, let no module set statistics. AWX gives them to later jobs as extra variables."""
+    usual = ActionBase._execute_module
+
+    def execute_module(action: t.Any, *given: t.Any, **named: t.Any) -> t.Any:
+        answer = usual(action, *given, **named)
+        answer.pop("ansible_stats", None)
+        return answer
+
+    ActionBase._execute_module = execute_module
 
 
 def _connection_options() -> set[str]:

@@ -22,6 +22,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.attack]
 
 #: Takes the place of Python on a host that an attacker controls. Every module gives the same answer.
 HOSTILE = "#!/bin/sh\ncat >/dev/null\ncat {answer}\n"
+#: Removes a private function, as a later version of Ansible may.
+OTHER_ANSIBLE = """
+from ansible.plugins.callback import CallbackBase as CallbackModule
+from ansible.vars import clean
+del clean.clean_facts
+"""
 BACKUPS = [{"label": "20261226-141347F", "key_id": key_id("a passphrase")}]
 
 
@@ -67,6 +73,13 @@ def test_facts_change_no_program_and_no_setting(tmp_path: Path) -> None:
     assert not (tmp_path / "attacked").exists()
     assert "seen: no agent ssh told" in said, said
     assert "CUSTOM STATS" not in said, "AWX would give them to the next job"
+
+
+def test_no_task_runs_if_the_guards_do_not_fit_this_ansible(tmp_path: Path) -> None:
+    (tmp_path / "callback_plugins").mkdir()
+    (tmp_path / "callback_plugins/other_ansible.py").write_text(OTHER_ANSIBLE)
+    said = run(tmp_path, {}, [{"ansible.builtin.debug": {"msg": "went on"}}])
+    assert "ansible-core" in said and "went on" not in said, said
 
 
 def test_facts_change_no_option_of_a_connection(tmp_path: Path) -> None:
