@@ -9,6 +9,10 @@
   vars:
     expected: "{{ ['leader=' ~ cluster.primary] + cluster.members | selectattr('standing', 'in', ['primary', 'standby']) | map(attribute='name') }}"
   tasks:
+    - name: Set one deadline for all hosts of etcd
+      ansible.builtin.set_fact:
+        etcd_deadline: "{{ now().timestamp() + resilience_verify_within | default(90) | int }}"
+
     - name: Read the cluster's state from the observer
       fraiseql.resilience.cluster_info:
         healthy_within: "{{ resilience_verify_within | default(90) }}"
@@ -34,8 +38,8 @@
       delegate_to: "{{ item }}"
       ignore_unreachable: true
       register: known
-      until: known.stdout_lines | default([]) is superset(expected) or resilience_verify_within | default(90) | int == 0
-      retries: 30
+      until: known.stdout_lines | default([]) is superset(expected) or now().timestamp() > etcd_deadline
+      retries: "{{ resilience_verify_within | default(90) }}"
       delay: 2
 
     - name: Check that each host of etcd knows the primary and the standbys
