@@ -7,8 +7,9 @@
     agent_address: "{{ hostvars[item].health_listen_address | default(omit, true) }}"
     agent_port: "{{ resilience_layout.hosts[item].settings.health_port }}"
   delegate_to: "{{ item }}"
+  # Also a member whose SSH does not answer: no playbook could promote it.
   loop: >-
-    {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | selectattr('ssh_answers') | map(attribute='name') | unique
+    {{ serving_members | selectattr('standing', 'in', ['primary', 'standby']) | map(attribute='name') | unique
        | select('in', resilience_layout.members) }}
   loop_control:
     # A repository that hangs would cost its timeout on each member.

@@ -11,6 +11,7 @@ import pytest
 from simulation import Simulation, cluster
 
 MOVE, HOLD = "tasks/switchover/await_switchover.yml", "tasks/switchover/await_resume.yml"
+SERVES = {"lacks": [], "unlogged": [], "unread": []}
 
 
 @pytest.mark.parametrize(("armed", "seconds"), [("demotion", 150), ("promotion", 150), ("nothing", 5)])
@@ -47,3 +48,9 @@ def test_a_gateway_out_of_reach_is_left_out_only_if_it_serves_no_client(
     hosts = Simulation(tmp_path, answers, away=["gate"], groups={"gateways": ["gate", "observer"]})
     run = hosts.tasks("tasks/switchover/find_gateways.yml")
     assert (run.passed, "clients of gate would fail" in run.said) == (goes_on, not goes_on), run.said
+
+
+def test_a_standby_whose_ssh_does_not_answer_is_refused_before_the_primary_is_armed(tmp_path: Path) -> None:
+    hosts = Simulation(tmp_path, {"serving_info": SERVES}, away=["pg-a2"], real=["candidate_info"])
+    run = hosts.tasks("tasks/switchover/plan_switchover.yml", cluster=cluster({"pg-a2": {"ssh_answers": False}}))
+    assert not run.passed and "pg-a2 cannot take over" in run.said, run.said
