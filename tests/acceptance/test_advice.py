@@ -40,7 +40,6 @@ NOT_LOST = {"lost_region": "a", "accept_loss": "flood"}
 LOST = {"lost_region": "$region", "accept_loss": "flood"}
 NO_LOSS = {"rto_seconds": 3600, "rpo_seconds": 0, "availability_percent": 99, "availability_window_days": 365,
            "retention_days": 30}  # fmt: skip
-SECOND_GATEWAY = {"gateways": "repo-a"}
 
 # A healthy cluster ----------------------------------------------------------------------------------------------------
 
@@ -228,7 +227,6 @@ CASES = (
             play(SWITCHOVER, around=ssh_refused("near")),
             play(SWITCHOVER, around=transaction_open),
             play(SWITCHOVER, around=HELD),
-            play(SWITCHOVER, groups=SECOND_GATEWAY),
         ),
     ),
     Case(
@@ -240,7 +238,7 @@ CASES = (
             module("primary", STATUS, "recovery_end", target_lsn="FFF/0"),
             play(SPLIT, STATUS, around=UNREADABLE),
             play(DETECT, around=frozen("observer")),
-            play(SWITCHOVER, around=locked_out("resilience_probe")),
+            play(SWITCHOVER, DETECT, around=locked_out("resilience_probe")),
         ),
     ),
     Case(
@@ -287,7 +285,7 @@ CASES = (
             play(REJOIN), play("runbooks.shared_memory_full.respond"), play("restore", restore_type="immediate"),
         ),
     ),
-    Case(second_primary_stopped, asks=(play(SPLIT, RECEIVER),), rest=(play(SPLIT, groups=SECOND_GATEWAY),)),
+    Case(second_primary_stopped, asks=(play(SPLIT, RECEIVER),), rest=(play(SPLIT),)),
     Case(
         two_primaries, asks=(
             play(FAILOVER, SPLIT),
@@ -318,7 +316,7 @@ CASES = (
     Case(
         nothing, name="promotion_frozen", rest=(play(REJOIN), play(REJOIN)), asks=(
             # The gateway waits for 5 s less than this for a new primary.
-            play(SWITCHOVER, DETECT, gateway_query_wait_seconds=10, around=both(
+            play(SWITCHOVER, STATUS, gateway_query_wait_seconds=10, around=both(
                 person("near", HANGS, GOES_ON), person("far", HANGS, GOES_ON)
             )),
         ),

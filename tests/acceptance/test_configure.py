@@ -221,7 +221,7 @@ def test_site_changes_a_running_cluster_with_the_same_steps(lab: Lab, tmp_path: 
         return lab.play("site", tmp_path, "-e", json.dumps(variables), **given)
 
     before = configurations(lab)
-    played = site(lab_s3_bucket="nothing")
+    played = site(pgbackrest_compress_level=99)
     assert played.rc != 0
     assert "the new configuration is undone" in played.said.lower(), played.said[-3000:]
     assert configurations(lab) == before
