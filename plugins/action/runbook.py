@@ -232,8 +232,9 @@ class _Work:
     def _steps(self, lock: int | None) -> Steps:
         hosts = self._variables.get("groups", {}).get(self._cluster, ())
         groups = {group: str(self._setting(variable) or group) for group, variable in GROUPS.items()}
-        if {*hosts}.isdisjoint(self._variables.get("groups", {}).get(groups["repositories"], ())):
-            groups["repositories"] = groups["members"]
+        for function in filling.OR_MEMBERS:
+            if {*hosts}.isdisjoint(self._variables.get("groups", {}).get(groups[function], ())):
+                groups[function] = groups["members"]
         return self._way(
             self._action.outer(self._variables),
             Cluster(self._cluster, hosts, groups),

@@ -12,7 +12,7 @@ import typing as t
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import duration
-from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import flow
+from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks import filling, flow
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import (
     COUNTED,
     Runbook,
@@ -214,6 +214,9 @@ def _preliminaries(book: Runbook) -> Iterator[str]:
     supposed = _supposed(book)
     if supposed:
         yield f"Commands by hand assume: {'; '.join(supposed)}. If your site differs, change the commands.\n"
+    hosts = {one.host for step in book.steps for one in (step.task, *step.commands) if one}
+    if groups := [f"`{group}`" for group in filling.OR_MEMBERS if group in hosts]:
+        yield f"If your inventory has no group {' or '.join(groups)}, use `members` in its place.\n"
     yield "| phase | time | what to tell others |\n|---|---|---|"
     yield from (
         f"| {name} | {duration(phase.seconds)} | {_cell(phase.communication)} |" for name, phase in book.phases.items()

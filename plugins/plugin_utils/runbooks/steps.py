@@ -108,8 +108,10 @@ class Steps:
         described = now.book.parameters
         variables = filling.filled(task.variables, self._parameters, described)
         if task.playbook is None:
-            play = [_play(self._hosts(task.host, described), str(task.module), variables)]
-            return Prepared(play, {}, task.check, step.seconds, looks)
+            play = _play(self._hosts(task.host, described), str(task.module), variables)
+            # One observer is enough. Another one may be the lost host.
+            play["ignore_unreachable"] = task.host == "observers"
+            return Prepared([play], {}, task.check, step.seconds, looks)
         variables |= _approval_for(task.playbook, self._approval)
         playbook = self._own[now.book.id].get(task.playbook, f"{page.COLLECTION}.{task.playbook}")
         return Prepared(playbook, variables, task.check, step.seconds, looks)

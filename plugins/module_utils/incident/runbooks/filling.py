@@ -20,6 +20,8 @@ CLUSTER, STANZA = "CLUSTER", "STANZA"
 _PARAMETER = re.compile(r"\$(?:\{(\w+)\}|([A-Za-z_]\w*))")
 #: Groups that a step's host may name. Other hosts come from parameters, or are the control node.
 GROUPS = ("members", "repositories", "gateways", "observers")
+#: The members stand in for these groups if the cluster has no such host.
+OR_MEMBERS = ("repositories", "observers")
 
 Books = Mapping[str, Runbook]
 

@@ -100,6 +100,9 @@ def _of_bad_end(ran: Ran) -> str:
 def _of_good_end(ran: Ran) -> tuple[str, list[str]]:
     if not any(one["kind"] == "ended" and one["hosts"] for one in ran.told):
         return "unknown", ["nothing was done: no host of the inventory matches"]
+    silent = [f"{one['host']}: {one['said']}" for one in ran.told if one["kind"] == "unreachable"]
+    if ran.one_module and silent and not any(one["kind"] == "answer" for one in ran.told):
+        return "unknown", silent
     verdicts = set(_verdicts(ran.told)) if ran.one_module else set()
     return ("failure" if "failed" in verdicts else "unknown" if "unknown" in verdicts else "success"), []
 

@@ -65,7 +65,7 @@ def test_a_module_runs_only_on_the_clusters_hosts(host: str, pattern: str) -> No
         {"module": "certificate_info", "host": host, "variables": {"min_days": 21}}, HOST=["pg-a1", "pg-b1"]
     )
     [play] = t.cast("list[dict[str, t.Any]]", found.playbook)
-    assert play["hosts"] == pattern
+    assert (play["hosts"], play["ignore_unreachable"]) == (pattern, host == "observers")
     assert play["tasks"][0]["fraiseql.resilience.certificate_info"] == {"min_days": 21}
 
 

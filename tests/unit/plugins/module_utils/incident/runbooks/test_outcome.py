@@ -50,6 +50,8 @@ def ran(*told: Told, rc: int = 0, output: t.Sequence[str] = (), **more: bool) ->
         # The playbook can work without this host.
         (ran(unreachable(ignored=True), answer(verdict="failed"), failed(), ENDED, rc=2), "failure",
          ("pg-a1: it is wet",)),
+        (ran(unreachable(ignored=True), answer(verdict="passed"), ENDED, one_module=True), "success", ()),
+        (ran(unreachable(ignored=True), ENDED, one_module=True), "unknown", ("pg-b1: no route",)),
         (ran(late=True, rc=-15), "unknown", ("the step did not end within 30 s and was stopped",)),
         (ran(rc=-9), "unknown", ("the step was killed by signal 9",)),
         (ran({**ENDED, "hosts": []}), "unknown", ("nothing was done: no host of the inventory matches",)),
