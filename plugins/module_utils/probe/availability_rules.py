@@ -219,16 +219,17 @@ def merged(places: Sequence[Sequence[Stretch]]) -> list[Stretch]:
     if len(places) < 2:
         return list(places[0]) if places else []
     edges = sorted({edge for place in places for one in place for edge in (one.begin, one.end)})
-    at, found = [0] * len(places), []
+    at, found, counted = [0] * len(places), [], set()
     for begin, end in itertools.pairwise(edges):
         seen = []
         for number, place in enumerate(places):
             while at[number] < len(place) - 1 and place[at[number]].end <= begin:
                 at[number] += 1
             seen.append(place[at[number]])
-        best = max(seen, key=lambda one: one.state)
-        whole = best.begin == begin
-        found.append(replace(best, begin=begin, end=end, transactions=best.transactions if whole else 0))
+        # Observers see an outage begin and end at different moments. The shortest view has the transactions within it.
+        best = max(seen, key=lambda one: (one.state, -one.seconds))
+        found.append(replace(best, begin=begin, end=end, transactions=0 if best in counted else best.transactions))
+        counted.add(best)
     return joined(found)
 
 

@@ -111,6 +111,7 @@ def test_an_outage_at_all_places_is_one_outage() -> None:
     )
     [outage] = said["outages"]
     assert (outage["begin_utc"], outage["seconds"]) == ("1970-01-01T00:01:50.000Z", 31.0)
+    assert outage["transactions_failed"] == 1
 
 
 def test_a_place_without_records_does_not_change_the_result() -> None:
