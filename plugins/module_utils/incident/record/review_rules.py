@@ -8,7 +8,7 @@ from __future__ import annotations
 import statistics
 import typing as t
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Check, Verdict
@@ -216,7 +216,8 @@ def review(
 ) -> dict[str, t.Any]:
     """The review as data, for the report and for :func:`markdown`. Its texts are plain."""
     seconds = durations(found)
-    begun, felt = found["began"], sources.felt
+    outages, _alerts = collected.of_fault(incident, sources.felt, ())
+    begun, felt = found["began"], sources.felt and replace(sources.felt, outages=tuple(outages))
     return {
         "id": incident.id,
         "cluster": incident.cluster,
@@ -237,7 +238,7 @@ def review(
                 "begin_utc": instant(one.stretch.begin), "end_utc": instant(one.stretch.end),
                 "seconds": round(one.stretch.seconds, 1), "reason": one.stretch.reason,
             }
-            for one in (felt.outages if felt else ())
+            for one in outages
         ],
         "detection": _detection(found["detected"], sources),
         "timeline": [event.as_dict() for event in events],

@@ -103,6 +103,9 @@ def test_older_faults_do_not_change_the_times(sources: Sources) -> None:
     wanted = rules.durations(rules.moments(incident(), sources))
     found = rules.moments(incident(), replace(sources, felt=felt, alerts=[disk, *(sources.alerts or ())]))
     assert rules.durations(found) == wanted
+    assert f"could not write for {felt.outages[1].stretch.seconds:.1f} s" in review(
+        incident(), replace(sources, felt=felt)
+    )
 
 
 def test_a_silence_from_before_the_fault_is_no_acknowledgement(sources: Sources) -> None:
