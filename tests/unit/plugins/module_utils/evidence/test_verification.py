@@ -4,8 +4,10 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import typing as t
+from html import unescape
 from pathlib import Path
 
 import pytest
@@ -19,6 +21,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.evidence.signa
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import html
 
 NO_TRUSTED_KEY = Trusted(None)
+
+PAGE = Path(__file__).resolve().parents[5] / "docs/how-to/evidence.md"
 
 
 @pytest.fixture
@@ -203,6 +207,14 @@ def test_the_printed_commands_find_a_change(folder: Path) -> None:
     sums, _signed, chain = html.verify_commands()
     assert subprocess.run(sums, shell=True, cwd=folder, check=False, capture_output=True).returncode != 0
     assert subprocess.run(chain, shell=True, cwd=folder, check=False, capture_output=True).returncode != 0
+
+
+@pytest.mark.parametrize("source", ["report.html", PAGE], ids=["report", "page"])
+def test_the_copied_block_of_commands_fails_if_any_file_was_changed(folder: Path, source: str | Path) -> None:
+    [block] = re.findall(r"(?s)sha256sum --check.*?OK\"\)'", unescape((folder / source).read_text(encoding="utf-8")))
+    assert subprocess.run(block, shell=True, cwd=folder, check=False, capture_output=True).returncode == 0
+    (folder / "report.html").write_text("forged", encoding="utf-8")
+    assert subprocess.run(block, shell=True, cwd=folder, check=False, capture_output=True).returncode != 0
 
 
 def test_the_printed_command_accepts_a_marked_incomplete_line(bundle: Bundle) -> None:
