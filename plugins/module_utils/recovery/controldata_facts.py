@@ -92,14 +92,19 @@ def read(member: t.Mapping[str, t.Any], *, run: Runner) -> ControlData | None:
             next_variables={},
         ) from error
     except (CommandError, KeyError, ValueError) as error:
-        raise UnknownError(
-            f"the control file of {member['name']} cannot be read: {error}",
-            given=str(member["data_dir"]),
-            next_step=f"move the data to {member['data_dir']}.unreadable, then run the playbook rejoin",
-            next_shell=moved_away(member["data_dir"]),
-            next_host=member["name"],
-            next_playbook="rejoin",
-        ) from error
+        raise unreadable(member, error) from error
+
+
+def unreadable(member: t.Mapping[str, t.Any], why: object) -> UnknownError:
+    """The error for a control file that says nothing true about its data."""
+    return UnknownError(
+        f"the control file of {member['name']} cannot be read: {why}",
+        given=str(member["data_dir"]),
+        next_step=f"move the data to {member['data_dir']}.unreadable, then run the playbook rejoin",
+        next_shell=moved_away(member["data_dir"]),
+        next_host=member["name"],
+        next_playbook="rejoin",
+    )
 
 
 def proven_wal(member: t.Mapping[str, t.Any], control: ControlData | None) -> Position:

@@ -99,7 +99,7 @@ def look(member: t.Mapping[str, t.Any], *, run: Runner) -> Remains:
     unfinished = begun_before if begun_before == "rewind" else None
     copied = controldata_facts.is_copy(member)
     known = Remains(member["name"], True, unfinished=unfinished, system_id=control.system_id, copied=copied)
-    known = known._replace(data_timeline=control.newest.timeline)
+    known = known._replace(data_timeline=control.newest.timeline, damaged=control.damaged)
     running = _running(member, run)
     if running is not None:
         in_recovery, streams, timeline, end = running
@@ -151,6 +151,8 @@ def plan(member: t.Mapping[str, t.Any], primary: Primary, *, accept_loss: bool) 
         # A new host may not be able to log in to the primary yet.
         return NO_DATA
     source = primary.identify()
+    if remains.damaged and remains.system_id != source.system_id:
+        raise controldata_facts.unreadable(member, "its checksum and its system identifier are wrong")
     decision = decide(remains, source)
     own = None if accept_loss else witness(member, remains, source, run=primary.run)
     if own is not None and own.commits != 0:

@@ -53,6 +53,8 @@ class Remains(t.NamedTuple):
     #: What an earlier run began and did not finish: rewind or restore.
     unfinished: str | None = None
     system_id: str | None = None
+    #: Whether the checksum of its control file is wrong.
+    damaged: bool = False
     shut_down: bool = False
     timeline: int | None = None
     #: The timeline in its control file. A standby may have received WAL of a later one.

@@ -524,6 +524,13 @@ def test_an_interrupted_restore_is_recognised_by_its_missing_control_file(host: 
     assert module.act(host.given(), check_mode=True)["method"] == "restore"
 
 
+def test_a_damaged_control_file_is_not_taken_for_that_of_another_cluster(host: Host) -> None:
+    host.control = "WARNING: Calculated CRC checksum does not match\n" + host.control.replace("77", "158407")
+    with pytest.raises(UnknownError) as error:
+        module.act(host.given(), check_mode=True)
+    assert f"{host.data}.unreadable" in error.value.as_result()["msg"]
+
+
 def test_a_crash_just_after_a_promotion_is_recognised_as_a_primarys(host: Host) -> None:
     """The control file contains the end of the recovery until the first checkpoint."""
     host.replayed_up_to_the_fork("in production")
