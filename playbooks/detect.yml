@@ -79,7 +79,7 @@
     - name: Show the severity and the likeliest runbook
       ansible.builtin.debug:
         msg:
-          - "Verdict: {{ detection.verdict }}. Severity: {{ detection.severity or 'none' }}"
-          - "{{ 'Likeliest runbook: ' ~ detection.ranked[0].runbook if detection.ranked else '' }}"
-          - "{{ 'Next: run the command that is shown above.' if detection.next_command | default('') else '' }}"
+          - "Severity: {{ detection.severity or 'none' }}"
+          - "{{ 'Likeliest runbook: ' ~ detection.ranked[0].runbook if detection.recognised else 'No runbook fits. Verdict: ' ~ detection.verdict }}"
+          - "{{ 'Next: ' ~ detection.next_command if detection.next_command | default('') else '' }}"
       register: result_lines

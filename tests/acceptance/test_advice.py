@@ -20,6 +20,7 @@ from advice_faults import (
     both,
     changed,
     frozen,
+    in_inventory,
     locked_out,
     person,
     ssh_refused,
@@ -326,7 +327,9 @@ CASES = (
         stopped("primary", "near"), name="region_lost", at_home=True, asks=(
             play(FAILOVER, lost_region="$region"),
             # The cluster seems to have no second repository.
-            play(FAILOVER, **LOST, **NO_AGENT, pgbackrest_repositories=[], around=ssh_refused("primary", "near")),
+            play(FAILOVER, **LOST, **NO_AGENT, around=both(
+                in_inventory(pgbackrest_repositories=[]), ssh_refused("primary", "near")
+            )),
         ),
     ),
     # The case standby_frozen restored the cluster to a time before the first backup of repository 2.

@@ -582,6 +582,8 @@ def what_is_missing(need: str, cluster: Facts | None, window: Facts | None) -> s
             for one in cluster["members"]
             if one["standing"] == "standby" and one["receiving_from"] and one["region"] != near
         ]
+        if not streaming and primary is None and any(one["standing"] == "standby" for one in cluster["members"]):
+            return "no primary sends WAL to the standbys. The playbook detect says whether to fail over"
         where = f" outside region {near}" if near is not None else ""
         return "" if streaming else f"no standby streams{where}, so no member can be promoted"
     if need == "backup" and window is not None:

@@ -98,7 +98,8 @@ def command(cluster: str, match: Match | None, hosts: Mapping[str, str]) -> str:
         return f"{begin}detect -e resilience_cluster={cluster}"
     given = ",".join(f"{name}={host}" for name, host in hosts.items())
     return (
-        f"{begin}runbook -e resilience_cluster={cluster} -e resilience_runbook={match.book.id}"
+        f"{begin}runbook -e resilience_cluster={cluster} -e resilience_confirm={cluster}"
+        f" -e resilience_runbook={match.book.id}"
         f" -e resilience_runbook_mode=run{f' -e resilience_runbook_parameters={given}' if given else ''}"
     )
 

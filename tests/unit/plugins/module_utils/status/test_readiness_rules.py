@@ -103,6 +103,14 @@ def test_without_a_standby_no_failover_is_possible() -> None:
     assert failed["recovery_from_primary_host_lost"] == ("failed", "no standby streams, so no member can be promoted")
 
 
+def test_a_lost_primary_is_no_reason_against_a_failover() -> None:
+    left = [{**PRIMARY, "standing": "refused"}, {**STANDBY, "receiving_from": None}]
+    _verdict, reason = wrong(judged(cluster={**CLUSTER, "primary": None, "members": left}))[
+        "recovery_from_primary_crash"
+    ]
+    assert "no member can be promoted" not in reason
+
+
 def test_without_a_standby_in_another_region_the_loss_of_a_region_is_not_survivable() -> None:
     failed = wrong(judged(cluster={**CLUSTER, "members": [PRIMARY, STANDBY, {**REMOTE, "receiving_from": None}]}))
     assert failed == {
