@@ -178,7 +178,7 @@ def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_prop
             site.lab.said(host, "systemctl start resilience-backup@1-incr resilience-verify@quick-1")
         assert f"{second} takes the backups" in site.lab.said(first, "journalctl --unit resilience-backup@1-incr")
         assert f"{first} runs the restore tests" in site.lab.said(second, "journalctl --unit resilience-verify@quick-1")
-        site.succeed("status")
+        follow_runbook(site, crashed=second)
         rotate_key(site)
         come_back(site, *hosts)
         site.succeed("status")
@@ -188,6 +188,14 @@ def test_two_hosts_survive_the_loss_of_each_and_of_both(built: Path, record_prop
 def follow_detect(site: SmallSite) -> None:
     assert "Likeliest runbook: primary_host_lost" in site.succeed("detect")
     site.operate("failover")
+
+
+def follow_runbook(site: SmallSite, crashed: str) -> None:
+    """Its steps name observers, which this inventory does not have. Its last step is the playbook status."""
+    site.lab.said(crashed, "systemctl kill --signal=KILL 'postgresql@*'")
+    given = {"runbook_parameters": {"PRIMARY": crashed}, "runbook_answers": "agree=failover"}
+    site.operate("runbook", runbook="primary_crash", runbook_mode="run", **given)
+    assert site.lab.value(crashed, "SELECT pg_is_in_recovery()") == "t"
 
 
 def test_one_host_is_green_and_comes_back_on_an_empty_host(built: Path, record_property: Record) -> None:
