@@ -33,7 +33,7 @@ FAILED = re.compile(r"^(?:fatal|failed): .*? => (\{.*\})$", re.MULTILINE)
 #: Playbooks in a command: of the collection, or the file of a case.
 PLAYBOOK = re.compile(r"fraiseql\.resilience\.([a-z_.]+)|(\S+/task-\S+\.yml)")
 #: Variables with these prefixes belong to roles. All others begin with "resilience_".
-OF_ROLES = ("gateway_", "pgbackrest_", "postgresql_")
+OF_ROLES = ("gateway_", "lab_", "pgbackrest_", "postgresql_")
 
 
 class Advised(t.NamedTuple):
