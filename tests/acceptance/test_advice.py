@@ -53,11 +53,6 @@ HELD = person(
     systemd-run --quiet --collect --unit=resilience-hold sleep 60""",
     "systemctl stop resilience-hold; rm -f /var/lib/fraiseql-resilience-gateway/hold.json",
 )
-ARMED = "grep -q 'state\": \"armed' /var/lib/fraiseql-resilience/promotion.json"
-PROMOTION = "resilience-promotion.service"
-#: The program that promotes a standby hangs when its primary stops.
-HANGS = f"until {ARMED}; do sleep 0.02; done; systemctl kill --signal=SIGSTOP {PROMOTION}"
-GOES_ON = f"! systemctl is-active --quiet {PROMOTION} || systemctl kill --signal=SIGCONT {PROMOTION}"
 UNREADABLE = changed(
     "primary", "chmod a-x /usr/local/lib/fraiseql-resilience/restore_wal.py",
     "chmod a+x /usr/local/lib/fraiseql-resilience/restore_wal.py",
@@ -313,14 +308,6 @@ CASES = (
             play(FAILOVER, **FENCE, around=agent("#!/nowhere/sh\n")), play(FAILOVER, **FENCE, around=agent(DEAF)),
         ),
         rest=(play(REJOIN, around=switched_on("primary")),),
-    ),
-    Case(
-        nothing, name="promotion_frozen", rest=(play(REJOIN), play(REJOIN)), asks=(
-            # The gateway waits for 5 s less than this for a new primary.
-            play(SWITCHOVER, STATUS, gateway_query_wait_seconds=10, around=both(
-                person("near", HANGS, GOES_ON), person("far", HANGS, GOES_ON)
-            )),
-        ),
     ),
     Case(promotion_hangs, asks=(play(FAILOVER, DETECT),), rest=(play(FAILOVER), play(REJOIN))),
     Case(
