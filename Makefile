@@ -43,8 +43,8 @@ python_packages = $(VENV)/bin/uv pip install --quiet --python $(VENV)/bin/python
 
 # The programs that run playbooks and the lab. They do not need the developers' tools (requirements-dev.txt).
 $(VENV)/.playbooks: $(VENV)/.packages requirements.txt make/constraints.txt scripts/conda_programs.sh
-	@python3 -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or newer is needed, this is " + sys.version)'
-	[ -x $(VENV)/bin/python ] || python3 -m venv $(VENV)
+	@python3 -c 'import sys; sys.exit(sys.version_info < (3, 15) and "Python 3.15 or newer is needed, this is " + sys.version)'
+	[ "$$($(VENV)/bin/python -V 2>&1)" = "$$(python3 -V)" ] || { python3 -m venv --clear $(VENV) && touch $(VENV)/.packages; }
 	$(VENV)/bin/python -m pip install --quiet --disable-pip-version-check uv -c make/constraints.txt
 	$(call python_packages,requirements.txt)
 	collections=$$($(VENV)/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')/ansible_collections/fraiseql && \
@@ -52,8 +52,9 @@ $(VENV)/.playbooks: $(VENV)/.packages requirements.txt make/constraints.txt scri
 	scripts/conda_programs.sh $(VENV)/bin minio mc ntfy
 	@touch $@
 
-$(VENV)/.complete: $(VENV)/.playbooks requirements-dev.txt
+$(VENV)/.complete: $(VENV)/.playbooks requirements-dev.txt scripts/awx_collection.sh
 	$(call python_packages,requirements-dev.txt)
+	scripts/awx_collection.sh $(VENV)/bin/python
 	@touch $@
 
 lab-up: $(VENV)/.playbooks ## Create the lab: six hosts in containers, ready for the playbook site. Run it again to replace missing hosts

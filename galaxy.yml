@@ -32,7 +32,9 @@ build_ignore:
   - .hypothesis
   - .lab
   - .mypy_cache
+  - .node-version
   - .pytest_cache
+  - .python-version
   - .ruff_cache
   - .venv
   - .yamllint

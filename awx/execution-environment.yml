@@ -3,13 +3,15 @@
 version: 3
 images:
   base_image:
-    name: docker.io/library/debian:trixie
+    name: docker.io/library/python:3.15-slim-trixie
 options:
   package_manager_path: /usr/bin/apt-get
   skip_pip_install: true
 dependencies:
+  python_interpreter:
+    python_path: /usr/local/bin/python3
   ansible_core:
-    package_pip: ansible-core>=2.19,<2.22
+    package_pip: ansible-core>=2.22,<2.23
   ansible_runner:
     package_pip: ansible-runner>=2.4
   exclude:
@@ -21,8 +23,7 @@ dependencies:
         type: file
 additional_build_steps:
   prepend_base:
-    - RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip openssh-client && apt-get clean
-      && rm -rf /var/lib/apt/lists/*
+    - RUN apt-get update && apt-get install -y --no-install-recommends openssh-client && apt-get clean && rm -rf /var/lib/apt/lists/*
     - ENV LANG=C.UTF-8
   append_builder:
     - RUN rm -rf /output/wheels/*

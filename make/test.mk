@@ -60,7 +60,7 @@ small: setup ## Follow the quick start on one host with Debian 12, then restore 
 # Sanity tests to skip, because `make lint` checks the same files with ruff, yamllint and shellcheck. `make acceptance` runs them.
 REPEATED := pep8 pylint shellcheck yamllint
 
-sanity: setup ## Run ansible-test sanity, without a container or ignore list. CORE=2.21 PYTHON=python3.13: another ansible-core
+sanity: setup ## Run ansible-test sanity, without a container or ignore list.
 	tests/sanity/run.sh $(REPEATED:%=--skip-test %)
 
 docs: setup ## Write docs/reference, docs/benchmarks.md and the READMEs' tables from their source, and the documentation site into build/docs
@@ -95,6 +95,5 @@ WORKERS = $(if $(filter 1,$(JOBS))$(filter-out file,$(origin RESILIENCE_LAB)),0,
 
 acceptance: setup ## Run the tests that take too long for CI (hours), and add their verdicts to records/acceptance.json. ONLY="drills or plans": some of them
 	scripts/debian_packages.sh $(SERVERS) $(MONITORING)
-	command -v npm >/dev/null || scripts/debian_packages.sh npm
 	$(IN_VENV) RESILIENCE_VERDICTS=$(CURDIR)/records/acceptance.json pytest -m acceptance tests/acceptance tests/unit --verbose \
 	  --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder $(if $(UNPROVEN),--unproven) $(if $(ONLY),-k '$(ONLY)') </dev/null

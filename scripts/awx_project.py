@@ -161,10 +161,11 @@ def wrapper(name: str) -> str:
 #: For ansible-builder 3. AWX's own image has an ansible-core that is too old.
 EXECUTION_ENVIRONMENT: t.Final[dict[str, t.Any]] = {
     "version": 3,
-    "images": {"base_image": {"name": "docker.io/library/debian:trixie"}},
+    "images": {"base_image": {"name": "docker.io/library/python:3.15-slim-trixie"}},
     "options": {"package_manager_path": "/usr/bin/apt-get", "skip_pip_install": True},
     "dependencies": {
-        "ansible_core": {"package_pip": "ansible-core>=2.19,<2.22"},
+        "python_interpreter": {"python_path": "/usr/local/bin/python3"},
+        "ansible_core": {"package_pip": "ansible-core>=2.22,<2.23"},
         "ansible_runner": {"package_pip": "ansible-runner>=2.4"},
         # Only the lab uses this collection, and only with the Python package cryptography, which ansible-core brings.
         "exclude": {"all_from_collections": ["community.crypto"]},
@@ -172,7 +173,7 @@ EXECUTION_ENVIRONMENT: t.Final[dict[str, t.Any]] = {
     "additional_build_steps": {
         "prepend_base": [
             (
-                "RUN apt-get update && apt-get install -y --no-install-recommends python3 python3-pip openssh-client"
+                "RUN apt-get update && apt-get install -y --no-install-recommends openssh-client"
                 " && apt-get clean && rm -rf /var/lib/apt/lists/*"
             ),
             "ENV LANG=C.UTF-8",

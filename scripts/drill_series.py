@@ -125,7 +125,7 @@ class Lab:
         """Return the seconds after which a run is ended. They depend on the speed of this machine."""
         try:
             return max(LEAST_SECONDS, TIMES_SITE * float(self._serves.read_text(encoding="utf-8")))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return 2 * LEAST_SECONDS
 
     def play(self, playbook: str, *options: str) -> bool | None:
@@ -168,7 +168,7 @@ class Lab:
         self.play("lab_repair")
         try:
             found = json.loads(file.read_text(encoding="utf-8"))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         return Condition(found["whole"], found["primary"], tuple(found["wrong"]))
 

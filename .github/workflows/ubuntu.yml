@@ -20,6 +20,9 @@ jobs:
           - {postgresql_org: true, version: 18}
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version-file: .python-version
       - name: Remove the runner's own PostgreSQL
         run: |
           sudo apt-get purge --yes 'postgresql*'

@@ -96,7 +96,7 @@ class CallbackModule(CallbackBase):
         _judge(result, failed=False)
         if result.task.action in EVIDENCE and result.result.get("sealed"):
             self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
-        elif any(name.endswith(closing.OWN_LINES) for name in _registered(result.task)):
+        elif any(name.endswith(closing.OWN_LINES) for name in result.task.register or ()):
             for one in result.result.get("results", [result.result]):
                 self._messages.append(tuple(closing.of_message(one.get("msg"))))
 
@@ -193,11 +193,6 @@ def _check_variables(playbook: t.Any, given: t.Mapping[str, t.Any]) -> None:
     typed = {str(name): inputs.readable(value) for name, value in given.items()}
     # Each job of a workflow in AWX gets the variables of all its jobs.
     mistake_rules.demand_correct(declared, [] if "awx_workflow_job_id" in given else names, typed, hosts)
-
-
-def _registered(task: t.Any) -> list[str]:
-    """Since ansible-core 2.21, a task can register several variables."""
-    return [task.register] if isinstance(task.register, str) else list(task.register or ())
 
 
 def _judge(result: t.Any, *, failed: bool) -> None:

@@ -197,7 +197,7 @@ class ActionModule(ActionBase):
             content = pack(Path(self._find_needle("files", entry["program"])).read_bytes())
         elif entry["content"] is not None:
             text = entry["content"]
-            # Before 2.19, Ansible parses text that looks like JSON.
+            # As the module copy does.
             content = (text if isinstance(text, str) else json.dumps(text)).encode()
         given = {name: entry[name] for name in ("dest", "owner", "group", "mode", "validate")}
         return Wanted(content=content, **given)

@@ -29,7 +29,7 @@ class ActionModule(Normal):
 
     @classmethod
     def finalize_task_arg(cls, name: str, value: t.Any, templar: t.Any, context: t.Any) -> t.Any:
-        """Leave the conditions in ``that`` to ``assert``. ansible-core before 2.19 does not call this method."""
+        """Leave the conditions in ``that`` to ``assert``."""
         own = action_loader.get(ASSERT, class_only=True) if name == "that" else super()
         return own.finalize_task_arg(name, value, templar, context)
 

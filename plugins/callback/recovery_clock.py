@@ -63,14 +63,10 @@ class CallbackModule(CallbackBase):
     CALLBACK_TYPE = "aggregate"
     CALLBACK_NAME = NAME
     CALLBACK_NEEDS_ENABLED = True
-    _displays = False
 
     def __init__(self) -> None:
         super().__init__()
         self._alone = str(constants.DEFAULT_STDOUT_CALLBACK) == NAME
-        # ansible-core before 2.19 loads the display a second time if it is enabled, too.
-        self.disabled = self._alone and CallbackModule._displays
-        CallbackModule._displays = True
         self._task_began = time.monotonic()
         self._task_shown = True
         self._play_shown = ""
@@ -211,7 +207,9 @@ def told(answer: t.Mapping[str, t.Any]) -> str:
     # A script runs in a terminal. There, its errors are in stdout, and stderr has only this line of ssh.
     more = re.sub(r"Shared connection to \S+ closed\.", "", str(answer.get("stderr", ""))).strip()
     more = more or str(answer.get("stdout", "")).strip()
-    return re.sub(r"\s+", " ", f"{said}: {more[-REASON:]}" if more and more not in str(said) else str(said)).strip()
+    if more and more not in str(said):
+        said = f"{str(said).removesuffix('.')}: {more[-REASON:]}"
+    return re.sub(r"\s+", " ", str(said)).strip()
 
 
 def _action(task: t.Any) -> str:

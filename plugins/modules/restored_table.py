@@ -196,7 +196,7 @@ tables:
       description: The restored table, as SQL writes it.
       type: str
       sample: public.invoices_restored
-    copy:
+    copied:
       description: The C(verdict) and C(reason) of the comparison with the temporary copy.
       type: dict
     lost:

@@ -23,7 +23,7 @@ Record = t.Callable[[str, object], None]
 
 MEMBER, KEEPER = HOSTS[:2]
 TLS = "/etc/fraiseql-resilience/tls"
-AZURITE, AZURE_PORT = "azurite@3.35.0", 10000
+AZURITE, AZURE_PORT = "azurite@3.38.0", 10000
 
 
 def prove(site: SmallSite, record: Record, *types: str) -> None:

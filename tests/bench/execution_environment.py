@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Build the image of awx/execution-environment.yml, and measure it.
 
-The build needs neither an image registry nor Galaxy: it starts from the lab's base image, and takes the collections
-from this checkout and from the PyPI package ansible.
+The build needs neither an image registry nor Galaxy: it takes the collections from this checkout and from the PyPI
+package ansible. The lab's base image with this machine's Python stands in for the image python:3.15-slim-trixie.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 import os
 import shutil
 import subprocess
+import sys
 import sysconfig
 import tempfile
 from pathlib import Path
@@ -21,7 +22,7 @@ from lab_hosts import Lab
 from rounds import TOP, Bench, Samples
 
 IMAGE = "localhost/fraiseql-resilience-ee:test"
-BASE = "localhost/fraiseql-resilience-lab-base:trixie"
+DEBIAN, BASE = "localhost/fraiseql-resilience-lab-base:trixie", "localhost/fraiseql-resilience-ee-base:test"
 #: The build trusts the same authorities as this machine, whose package mirror may have a private one.
 AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt"
 BUILD_SECONDS = 3600
@@ -40,7 +41,14 @@ def run(lab: Lab, *command: str | Path) -> str:
     return ended.stdout
 
 
+def build_base(lab: Lab) -> None:
+    with tempfile.NamedTemporaryFile("w", suffix=".containerfile") as steps:
+        print(f"FROM {DEBIAN}\nCOPY . /usr/local", file=steps, flush=True)
+        run(lab, "podman", "build", f"--file={steps.name}", f"--tag={BASE}", Path(sys.base_prefix).resolve())
+
+
 def build(lab: Lab) -> None:
+    build_base(lab)
     installed = Path(sysconfig.get_path("purelib"), "ansible_collections")
     needed = yaml.safe_load((TOP / "galaxy.yml").read_text(encoding="utf-8"))["dependencies"]
     with tempfile.TemporaryDirectory(prefix="ee-") as context:

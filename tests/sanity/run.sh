@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # ansible-test sanity on this checkout, all tests that need no container: tests/sanity/run.sh [option of ansible-test sanity ...]
-# CORE=2.21 tests another ansible-core than that of .venv. PYTHON is the Python for it, because 2.20 and newer need 3.12.
 #
 # ansible-test insists on a real folder .../ansible_collections/fraiseql/resilience, and on its own copy of pip. Both are laid
 # under build/sanity, which is also HOME for the run: of the user's own home only pip's configuration and cache are used.
@@ -8,7 +7,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 top=$PWD
 export PATH=$top/.venv/bin:$PATH
-tree=$top/build/sanity${CORE:+-$CORE}
+tree=$top/build/sanity
 home=$tree/home
 collections=$tree/ansible_collections
 collection=$collections/fraiseql/resilience
@@ -29,12 +28,6 @@ for name in $(python -c 'import yaml; print(*yaml.safe_load(open("galaxy.yml"))[
   mkdir -p "$collections/${name%.*}"
   ln -sfn "$site/${name/.//}" "$collections/${name/.//}"
 done
-
-if [ -n "${CORE:-}" ]; then
-  "${PYTHON:-/usr/bin/python3}" -m venv "$tree/venv"
-  "$tree/venv/bin/python" -m pip install --quiet --disable-pip-version-check "ansible-core==$CORE.*"
-  export PATH=$tree/venv/bin:$PATH
-fi
 
 python_version=$(python -c 'import sys; print("%d.%d" % sys.version_info[:2])')
 pip_version=$(python -c '

@@ -230,7 +230,7 @@ def test_restored_tables_are_loaded_with_their_owners_rights_at_most(trapped: Ho
     trapped.demand_nothing_gained()
     for text, order in loaded.items():
         [found] = loading.load([order], trapped.member, client, run=command.run)[0].values()
-        assert found["copy"]["verdict"] == "passed", found["copy"]
+        assert found["copied"]["verdict"] == "passed", found["copied"]
         if (found["comparison"] or {}).get("rows_now") != (found["comparison"] or {}).get("rows_then"):
             unread[text] = found["comparison"]
         if found["not_compared"]:

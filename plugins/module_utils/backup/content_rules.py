@@ -80,7 +80,7 @@ def not_tested(expected: Facts) -> list[str]:
 
 def _seen(side: Facts, unseen: t.Mapping[str, str]) -> Facts:
     """Return one side without databases and kinds that the manifest lacks. Relations are left out later, by name."""
-    databases = {
+    databases: Facts = {
         name: {kind: {} if f"{name}: {kind}" in unseen else facts for kind, facts in one.items()}
         for name, one in side["databases"].items()
         if name not in unseen

@@ -89,7 +89,7 @@ def turns(accounts: Sequence[Account]) -> dict[str, t.Any]:
     :return: ``present``, the roles to log in as; ``former``, those that the same programs may have used before;
         ``replaced_by``, the present name for each former one.
     """
-    present = [
+    present: list[dict[str, t.Any]] = [
         {"name": login_role(one["name"], generation), "acts_as": one["name"], "password": one["password"]}
         | ({"replication": True} if one.get("replication") else {})
         for one in accounts

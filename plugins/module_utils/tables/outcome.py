@@ -125,7 +125,7 @@ def _compared(loaded: Loaded, present: Definition | None, *, trusted: bool) -> d
                 found, reason = loaded.counted(guard + comparison_sql.broken(restored, one))
             broken[one["name"]] = found or {"rows": None, "reason": reason}
     return {
-        "copy": _copied(loaded, trusted=trusted).as_dict(),
+        "copied": _copied(loaded, trusted=trusted).as_dict(),
         "comparison": comparison,
         "not_compared": why,
         "comparison_missed": bool(present and not comparison and not rules.not_comparable(present, loaded.owner)),

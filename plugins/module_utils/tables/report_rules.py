@@ -74,7 +74,9 @@ def checks(result: Result) -> list[Check]:
     """The checks of the evidence."""
     tables = result.tables.values()
     copies = {
-        verdict: [f"{one['restored']}: {one['copy']['reason']}" for one in tables if one["copy"]["verdict"] == verdict]
+        verdict: [
+            f"{one['restored']}: {one['copied']['reason']}" for one in tables if one["copied"]["verdict"] == verdict
+        ]
         for verdict in (Verdict.FAILED, Verdict.UNKNOWN)
     }
     absent = [f"{table} was not restored" for table in result.failures]
@@ -107,7 +109,7 @@ def report(result: Result) -> list[str]:
 
 
 def _of_table(table: Table, time: str, found: Found) -> t.Iterator[str]:
-    restored, counted, copy = found["restored"], found["comparison"], found["copy"]
+    restored, counted, copy = found["restored"], found["comparison"], found["copied"]
     state = "has the rows of" if copy["verdict"] == Verdict.PASSED else "may NOT have the rows of"
     yield f"{restored} in database {table.database} {state} {time}: {copy['reason']}."
     scope = "Without the tables that inherit from it: " if found["inherited"] else ""

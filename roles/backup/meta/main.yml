@@ -4,7 +4,7 @@ galaxy_info:
   author: FraiseQL contributors
   description: Take backups on a schedule, check each one, and keep a catalogue
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

@@ -4,7 +4,7 @@ galaxy_info:
   author: FraiseQL contributors
   description: A failover within seconds, after a proven fence
   license: GPL-3.0-or-later
-  min_ansible_version: "2.19"
+  min_ansible_version: "2.22"
   platforms:
     - name: Debian
       versions: [bookworm, trixie]

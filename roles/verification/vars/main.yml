@@ -13,7 +13,7 @@ __verification_turns:
   pgpass: "/etc/fraiseql-resilience/monitor{{ resilience_host.turn }}.pgpass"
   ca: "{{ resilience_host.tls.ca }}"
 __verification_user: "{{ 'postgres' if __verification_is_member | bool else resilience_host.settings.pgbackrest_user }}"
-# The repository's number may be text, before ansible-core 2.19 or from a survey.
+# The repository's number may be text, from a survey.
 __verification_wanted: >-
   {%- set found = [] -%}
   {%- for schedule in verification_schedules if schedule.repo | int in resilience_layout.repos -%}

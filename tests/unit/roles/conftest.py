@@ -137,7 +137,7 @@ class Site:
 
 
 def as_text(content: t.Any) -> str:
-    """Convert the content like the module copy does. Before version 2.19, Ansible parses text that looks like JSON."""
+    """Convert the content like the module copy does."""
     return content if isinstance(content, str) else json.dumps(content)
 
 

@@ -11,6 +11,7 @@ import re
 import typing as t
 from pathlib import Path
 
+from ansible._internal._task import TaskContext
 from ansible.errors import AnsibleConnectionFailure
 from ansible.executor.task_executor import TaskExecutor
 from ansible.plugins.callback import CallbackBase
@@ -76,12 +77,12 @@ def with_answers(executor: TaskExecutor, templar: t.Any) -> t.Any:
     return handler, context
 
 
-def without_roles(executor: TaskExecutor, templar: t.Any, variables: Result) -> Result:
-    result = execute(executor, templar, variables)
-    if executor._task.action.endswith("include_role") and "include_args" in result:
-        role = {"name": templar.template(executor._task._role_name), **result["include_args"]}
-        if answer(executor, "include_role", role) is not None:
-            return {"changed": False, "skipped": True}
+def without_roles(executor: TaskExecutor) -> t.Any:
+    result = execute(executor)
+    if executor._task.action.endswith("include_role") and result.include_args is not None:
+        name = TaskContext.current().task_templar.template(executor._task._role_name)
+        if answer(executor, "include_role", {"name": name, **result.include_args}) is not None:
+            result.set_skipped("simulated")
     return result
 
 

@@ -101,7 +101,7 @@ def told(incident: str, entries: Sequence[Entry]) -> Incident:
     for entry in entries:
         kind = entry["kind"]
         if kind == OPENED:
-            known["opened_at"] = min(known.get("opened_at", entry["recorded_at"]), entry["recorded_at"])
+            known["opened_at"] = min(known.setdefault("opened_at", entry["recorded_at"]), entry["recorded_at"])
         if kind == CLOSED:
             # A late note closes the incident again. Its review must still end with the first closing.
             known.setdefault("closed_at", entry["recorded_at"])

@@ -86,7 +86,7 @@ def test_as_the_only_output_it_shows_only_phases(control: t.Any) -> None:
 def test_as_the_only_output_it_shows_complete_errors(control: t.Any) -> None:
     answer = control.play([OPENED, FAILING], **ALONE)
     assert answer.rc != 0
-    assert "failed: observer: Fence\nnon-zero return code: no answer\n" in answer.stdout
+    assert "failed: observer: Fence\nThe command exited with a non-zero return code: no answer\n" in answer.stdout
     assert "stopped: observer" in answer.stdout
 
 

@@ -302,7 +302,7 @@ def test_a_schema_returns_with_the_large_objects_of_its_owner_only(site: Site) -
     assert names == 'shop.files."*",shop.files."a.b"'
     found = site.load(names, extracted)["tables"]['shop.files."*"']
     assert site.ask(f"SELECT object FROM {found['large_objects']}") == "5001"
-    assert found["copy"]["verdict"] == "passed"
+    assert found["copied"]["verdict"] == "passed"
     assert "1 of them did not belong to app" in found["missing_parts"]["large objects"]
     assert site.left() == []
     site.step("kept", names)
