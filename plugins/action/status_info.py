@@ -8,7 +8,6 @@ from __future__ import annotations
 import typing as t
 from pathlib import Path
 
-from ansible.module_utils.common.parameters import remove_values
 from ansible.plugins.action import ActionBase
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import ResilienceError
@@ -30,16 +29,18 @@ class ActionModule(ActionBase):
         # Ansible would write a password with a backslash to the system log.
         variables = {**(task_vars or {}), "ansible_no_target_syslog": True}
         super().run(tmp, variables)
-        validation, given = self.validate_argument_spec(status_facts.argument_spec())
+        _validation, given = self.validate_argument_spec(status_facts.argument_spec())
         answer = self._ask(given, variables)
+        password = (given["login"] or {}).get("password")
         if answer.get("failed"):
-            return {"failed": True, "msg": remove_values(answer.get("msg"), validation._no_log_values)}
+            return {"failed": True, "msg": _without(password, answer.get("msg"))}
         try:
             copies.receive(current.copies(), given["cluster"], answer.get("folders", {}))
         except ResilienceError as error:
             answer["problems"].append(f"the evidence was not read: {error}")
+        # Only these parts may contain it. In the others, a password such as "pass" would damage the verdicts.
         for name in answer.keys() & {"writes", "problems"}:
-            answer[name] = remove_values(answer[name], validation._no_log_values)
+            answer[name] = _without(password, answer[name])
         for problem in answer["problems"]:
             self._display.warning(f"{variables['inventory_hostname']}: {problem}")
         return {"changed": False, **{name: answer[name] for name in status_facts.PARTS if name in answer}}
@@ -50,3 +51,12 @@ class ActionModule(ActionBase):
         options = {**given, "known": [path.name for path in known], "copies": given["copies"] or usual}
         answer = piped.call(self, PROGRAM, options, variables)
         return answer or self._execute_module("fraiseql.resilience.status_info", options, task_vars=variables)
+
+
+def _without(password: str | None, value: t.Any) -> t.Any:
+    """Ansible masks a password only in its own output, not in the files that a playbook writes."""
+    if isinstance(value, dict):
+        return {name: _without(password, one) for name, one in value.items()}
+    if isinstance(value, list):
+        return [_without(password, one) for one in value]
+    return value.replace(password, "********") if password and isinstance(value, str) else value

@@ -64,9 +64,10 @@ options:
   options:
     description:
       - Options of the fence agent, such as C(ip), C(username), C(password) and C(plug). The agent reads them on stdin.
-      - Ansible treats each value as a secret, and masks it everywhere in the result.
-    type: dict
-    default: {}
+      - Give them as one text of JSON. Of a dictionary, Ansible would mask each value in all further output, also a
+        host's name or the number 1.
+    type: json
+    default: "{}"
   timeout:
     description: Seconds to wait for the shutdown, or for each answer of the fence agent.
     type: float
@@ -84,10 +85,7 @@ EXAMPLES = r"""
     member: pg-a1
     method: agent
     agent: /usr/sbin/fence_ipmilan
-    options:
-      ip: 192.0.2.7
-      username: fence
-      password: "{{ fence_password }}"
+    options: "{{ {'ip': '192.0.2.7', 'username': 'fence', 'password': fence_password} | to_json }}"
   delegate_to: localhost
 
 - name: Stop and mask PostgreSQL on a host that still answers
@@ -119,6 +117,7 @@ proof:
   sample: "the fence agent says that pg-a1 is off"
 """
 
+import json
 import typing as t
 
 from ansible.module_utils.basic import AnsibleModule
@@ -148,6 +147,17 @@ def own(given: dict[str, t.Any]) -> dict[str, t.Any]:
     return member
 
 
+def options_in(text: str) -> dict[str, str]:
+    """:raises InputError: the text is no JSON object."""
+    try:
+        return {key: str(value) for key, value in json.loads(text).items()}
+    except (AttributeError, ValueError):
+        raise InputError(
+            "the options of the fence agent are not a dictionary",
+            next_step="correct resilience_fence_agent in the inventory",
+        ) from None
+
+
 def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if given["method"] == "quorum" and given["state"] == "unfenced":
         raise InputError(
@@ -158,7 +168,7 @@ def act(given: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
     if given["method"] == "quorum":
         return by_quorum(given)
     if given["method"] == "agent":
-        agent = fencing.Agent(given["agent"], {str(key): str(value) for key, value in given["options"].items()})
+        agent = fencing.Agent(given["agent"], options_in(given["options"]))
         switch = fencing.by_agent if given["state"] == "fenced" else fencing.undo_agent
         changed, proof = switch(agent, given["member"], given["timeout"], check_mode=check_mode, run=run)
     elif given["state"] == "fenced":
@@ -193,7 +203,7 @@ def main() -> None:
             "detached": {"type": "list", "elements": "str", "default": []},
             "candidate": {"type": "str"},
             "agent": {"type": "path"},
-            "options": {"type": "dict", "default": {}, "no_log": True},
+            "options": {"type": "json", "default": "{}", "no_log": True},
             "timeout": {"type": "float", "default": 30},
             "descriptor": {"type": "path", "default": "/etc/fraiseql-resilience/member.json"},
         },

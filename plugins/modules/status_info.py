@@ -108,12 +108,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.status import 
 def main() -> None:
     set_common_umask()
     module = AnsibleModule(argument_spec=status_facts.argument_spec(), supports_check_mode=True)
-    found = status_facts.act(module.params)
-    # Ansible would mask the password in all parts. A password such as "pass" would damage verdicts and evidence.
-    # The action plugin masks the parts that may contain the password.
-    del module.params["login"]
-    module.no_log_values.clear()
-    module.exit_json(changed=False, **found)
+    module.exit_json(changed=False, **status_facts.act(module.params))
 
 
 if __name__ == "__main__":

@@ -13,6 +13,7 @@ import re
 import signal
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import typing as t
@@ -222,7 +223,7 @@ class Measurement:
             "max_seconds": order.longest_seconds,
         }  # fmt: skip
         # The settings contain the password, so no disk gets them.
-        with open(os.memfd_create("probe"), "w", encoding="utf-8") as file:
+        with tempfile.TemporaryFile("w", encoding="utf-8", dir="/dev/shm") as file:
             json.dump(settings, file)
             file.flush()
             argv = [sys.executable, str(PROBE), f"/proc/{os.getpid()}/fd/{file.fileno()}"]

@@ -14,7 +14,7 @@
     state: unfenced
     method: agent
     agent: "{{ hostvars[item].resilience_fence_agent.path }}"
-    options: "{{ hostvars[item].resilience_fence_agent.options | default({}) }}"
+    options: "{{ hostvars[item].resilience_fence_agent.options | default({}) | to_json }}"
   loop: >-
     {{ switched_off | default([]) | map('extract', hostvars) | selectattr('resilience_fence_agent.path', 'defined')
        | map(attribute='inventory_hostname') }}

@@ -34,7 +34,7 @@
         member: "{{ item }}"
         method: agent
         agent: "{{ hostvars[item].resilience_fence_agent.path }}"
-        options: "{{ hostvars[item].resilience_fence_agent.options }}"
+        options: "{{ hostvars[item].resilience_fence_agent.options | to_json }}"
       loop: "{{ lost or [primary] }}"
       vars:
         ansible_become: false

@@ -27,7 +27,7 @@
         member: "{{ lost.name }}"
         method: agent
         agent: "{{ hostvars[lost.name].resilience_fence_agent.path }}"
-        options: "{{ hostvars[lost.name].resilience_fence_agent.options | default({}) }}"
+        options: "{{ hostvars[lost.name].resilience_fence_agent.options | default({}) | to_json }}"
       delegate_to: localhost
       # This task does not need root on the control node, and the user may not be allowed to become root there.
       vars:

@@ -29,8 +29,8 @@ argument_specs:
         default: ""
       application_environment:
         description: Environment variables of the service. They may hold secrets.
+        # Not no_log: Ansible would mask each value in all further output, also the number 1. The tasks hide it.
         type: dict
-        no_log: true
         default: {}
       application_files:
         description:
@@ -43,7 +43,6 @@ argument_specs:
         description: The same for files that hold secrets. Only root and the service can read them.
         type: list
         elements: dict
-        no_log: true
         default: []
       application_flags:
         description: "Feature flags of the service: a file on the control node in flagd's format."

@@ -75,3 +75,17 @@ def test_each_repository_that_answers_can_restore_the_new_timeline(
         pgbackrest_repositories=stores,
     )  # fmt: skip
     assert [int(repo) for repo in run.given("pgbackrest_backup", "repo")] == taken, run.said
+
+
+def test_the_options_of_a_fence_agent_mask_nothing_else_in_the_output(tmp_path: Path) -> None:
+    """Ansible masks each value of an option with no_log until the run ends."""
+    agent = tmp_path / "fence_test"
+    agent.write_text(f"#!/bin/sh\ncat >{tmp_path}/asked\nexit 2\n")
+    agent.chmod(0o755)
+    given = {"path": str(agent), "options": {"plug": "pg-a1", "lanplus": 1, "password": "hunter2"}}
+    hosts = Simulation(tmp_path, real=["fencing"], hosts={"pg-a1": {"resilience_fence_agent": given}})
+    lost = {"name": "pg-a1", "ssh_answers": False, "standing": "unreachable"}
+    run = hosts.tasks("tasks/failover/fence.yml", "-vvv", lost=lost, plan=PLAN, fence={}, fence_unproven=[])
+    assert "fence_test says that pg-a1 is off" in run.said
+    assert "hunter2" not in run.said
+    assert "password=hunter2" in (tmp_path / "asked").read_text()

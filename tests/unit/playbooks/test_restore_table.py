@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import json
 import subprocess
-import sys
 import typing as t
 from pathlib import Path
 
@@ -74,7 +73,12 @@ def play(cluster: real.Cluster, folder: Path, *options: str, **given: str) -> su
     (folder / "restore_table.yml").write_text(yaml.safe_dump(plays, sort_keys=False))
     if not (folder / "tasks").exists():
         (folder / "tasks").symlink_to(PLAYBOOKS / "tasks")
-    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "resilience_stanza": "real"}
+    # Modules act as the user postgres, who may not be allowed to read the Python of the tests.
+    local = {
+        "ansible_connection": "local",
+        "ansible_python_interpreter": "/usr/bin/python3",
+        "resilience_stanza": "real",
+    }
     hosts = {"orders": ("db", "here"), "members": ("db",), "repositories": ("db",), "observers": ("here",)}
     groups = {name: {"hosts": {host: {} for host in own}} for name, own in hosts.items()}
     own_port = {"resilience_postgresql_port": cluster.port}

@@ -57,7 +57,8 @@ class Certificates:
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self._openssl("req", "-x509", *self._KEY, "-subj", "/CN=authority", "-keyout", "ca.key", "-out", "ca.crt")
+        self._openssl("req", "-x509", *self._KEY, "-subj", "/CN=authority", "-keyout", "ca.key", "-out", "ca.crt",
+                      "-addext", "keyUsage=critical,keyCertSign")  # fmt: skip
 
     _KEY = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
 

@@ -20,7 +20,7 @@
     member: "{{ other.name }}"
     method: agent
     agent: "{{ agent.path }}"
-    options: "{{ agent.options | default({}) }}"
+    options: "{{ agent.options | default({}) | to_json }}"
   delegate_to: localhost
   # This task does not need root on the control node, and the user may not be allowed to become root there.
   vars:

@@ -18,7 +18,7 @@ GIVEN: dict[str, t.Any] = {
     "state": "fenced",
     "method": "agent",
     "agent": "fence_test",
-    "options": {"plug": 3},
+    "options": '{"plug": 3}',
     "timeout": 5.0,
     "descriptor": "/nowhere/member.json",
 }

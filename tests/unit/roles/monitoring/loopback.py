@@ -56,7 +56,7 @@ def rendered(
         "resilience_cluster": CLUSTER,
         "resilience_postgresql_version": 17,
         "resilience_monitor_password": "m/:@'",
-        "resilience_probe_password": "p",
+        "resilience_probe_password": "of the probe",
         "resilience_tls_ca": f"{folder}/ca.crt",
         "application_readiness_url": "http://127.0.0.1:8080/ready",
         "ansible_connection": "local",
