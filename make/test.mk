@@ -32,7 +32,7 @@ lint: setup ## Run all linters, and check that generated pages match their sourc
 	$(IN_VENV) ruff check
 	$(IN_VENV) ruff format --check
 	$(IN_VENV) mypy -p ansible_collections.fraiseql.resilience.plugins.module_utils -p ansible_collections.fraiseql.resilience.plugins.plugin_utils
-	$(IN_VENV) mypy scripts
+	$(IN_VENV) mypy --python-version 3.15 scripts
 	$(IN_VENV) yamllint --strict .
 	shellcheck $(SHELL_SCRIPTS)
 	$(IN_VENV) ansible-lint --offline $(addprefix --exclude ,$(WRAPPERS))
