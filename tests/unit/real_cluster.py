@@ -24,6 +24,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import sysconfig
 import tempfile
 import time
 import typing as t
@@ -315,6 +316,11 @@ def template() -> Path:
 
 def become() -> list[str]:
     return ["runuser", "-u", "postgres", "--"] if os.geteuid() == 0 else []
+
+
+def as_module(code: str) -> list[str]:
+    """The command that runs code with a managed host's Python. The user postgres may not be able to read the venv's."""
+    return ["env", f"PYTHONPATH={sysconfig.get_path('purelib')}", "/usr/bin/python3", "-Bc", code]
 
 
 def become_user() -> str:

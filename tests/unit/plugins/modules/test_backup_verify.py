@@ -11,13 +11,13 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import time
 import typing as t
 from pathlib import Path
 
 import pytest
+from real_cluster import as_module
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
     backups_facts,
@@ -400,7 +400,7 @@ def test_a_killed_verification_leaves_no_process(protected: Protected, fork: For
         "stanza": STANZA, "directory": str(place.root), "configuration": place.configuration, "level": "full",
         "restore_command": place.restore_wal, "bin_dir": place.bin_dir,
     }  # fmt: skip
-    begun = subprocess.Popen([sys.executable, "-c", RUN, str(state), json.dumps(params)], stderr=subprocess.DEVNULL)
+    begun = subprocess.Popen([*as_module(RUN), str(state), json.dumps(params)])
     scratch_of = f"{place.root}/restore-"
     eventually(lambda: any(program in line and scratch_of in line for line in processes(scratch_of)))
     begun.kill()

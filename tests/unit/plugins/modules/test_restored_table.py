@@ -9,7 +9,6 @@ import fcntl
 import json
 import re
 import subprocess
-import sys
 import time
 import typing as t
 from pathlib import Path
@@ -415,7 +414,7 @@ def begun(params: dict[str, t.Any]) -> subprocess.Popen[bytes]:
         "module.loading.operation_lock.DIRECTORY = pathlib.Path(sys.argv[1]);"
         "module.act(json.load(sys.stdin), check_mode=False, run=module.command.run)"
     )
-    argv = [sys.executable, "-c", program, str(operation_lock.DIRECTORY)]
+    argv = [*real.as_module(program), str(operation_lock.DIRECTORY)]
     running = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     assert running.stdin is not None
     running.stdin.write(json.dumps(params).encode())
