@@ -96,8 +96,8 @@ class AwxAnswers(http.server.BaseHTTPRequestHandler):
     ("given", "said"),
     [
         ({"aap_token": ""}, "These variables for AWX are not set: aap_token"),
-        ({"aap_token": "expired"}, "refuses the token in aap_token (HTTP 401): it is wrong, or it expired"),
-        ({"resilience_awx_token": "expired"}, "refuses the token in resilience_awx_token (HTTP 401)"),
+        ({"aap_token": "0ld-t0ken"}, "refuses the token in aap_token (HTTP 401): it is wrong, or it expired"),
+        ({"resilience_awx_token": "0ld-t0ken"}, "refuses the token in resilience_awx_token (HTTP 401)"),
         ({"resilience_evidence_key": "key.pub"}, "(resilience_evidence_key) is not a file with a private key"),
         ({"resilience_evidence_key": "locked"}, "(resilience_evidence_key) has a passphrase"),
         ({"resilience_awx_url": ""}, "Jobs would ask http://127.0.0.1:"),

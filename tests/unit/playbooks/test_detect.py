@@ -85,7 +85,7 @@ def test_the_likely_runbook_is_named_even_with_many_problems(crashed: dict[str, 
     assert "primary_crash: PostgreSQL on the primary has crashed" in answer.stdout
     assert '"resilience_detection": {' in answer.stdout
     # The command is on one line, so that it can be copied from every display.
-    [command] = [line for line in answer.stdout.splitlines() if line.startswith("  ") and ".runbook -e" in line]
+    [command] = [line for line in answer.stdout.splitlines() if line.startswith("Next: ")]
     assert "-e resilience_runbook_parameters=PRIMARY=pg-a1" in command and "-e resilience_confirm=orders" in command
     kept = json.loads((tmp_path / "detected.json").read_text())
     assert kept["ranked"][0]["runbook"] == "primary_crash" and kept["recognised"] is True
