@@ -42,9 +42,12 @@ def run(lab: Lab, *command: str | Path) -> str:
 
 
 def build_base(lab: Lab) -> None:
-    with tempfile.NamedTemporaryFile("w", suffix=".containerfile") as steps:
-        print(f"FROM {DEBIAN}\nCOPY . /usr/local", file=steps, flush=True)
-        run(lab, "podman", "build", f"--file={steps.name}", f"--tag={BASE}", Path(sys.base_prefix).resolve())
+    with tempfile.TemporaryDirectory(prefix="ee-base-") as context:
+        # The official image has neither compiled files nor manuals.
+        unwanted = shutil.ignore_patterns("__pycache__", "share")
+        shutil.copytree(sys.base_prefix, Path(context, "python"), symlinks=True, ignore=unwanted)
+        Path(context, "Containerfile").write_text(f"FROM {DEBIAN}\nCOPY python /usr/local\n", encoding="utf-8")
+        run(lab, "podman", "build", f"--tag={BASE}", context)
 
 
 def build(lab: Lab) -> None:
