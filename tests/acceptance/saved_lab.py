@@ -150,7 +150,16 @@ def serves(lab: Lab) -> bool:
     """Whether pg_receivewal and each standby stream, and a client reaches the primary through the gateway."""
     login = {**lab.login("probe"), **lab.entrance, "dbname": "resilience"}
     streams = lab.client("SELECT count(*) FROM pg_stat_replication", **login)
-    return streams.rows == [[str(len(lab.members) - 1 + len(lab.group("repositories")))]]
+    return streams.rows == [[str(len(lab.members) - 1 + len(lab.group("repositories")))]] and has_successor(lab)
+
+
+def has_successor(lab: Lab) -> bool:
+    """After a boot, Patroni needs some seconds to name a synchronous standby. Until then, it promotes no member."""
+    host, configuration = lab.on(lab.members[0]), "/etc/patroni/config.yml"
+    if not host.file(configuration).exists:
+        return True
+    members = json.loads(host.run("patronictl -c %s list --format json", configuration).stdout or "[]")
+    return ("Sync Standby", "streaming") in [(one["Role"], one["State"]) for one in members]
 
 
 def as_root(*command: str | Path) -> str:
