@@ -102,7 +102,10 @@ def application_lab() -> t.Iterator[Lab]:
 @pytest.fixture(scope="module")
 def patroni_lab() -> t.Iterator[Lab]:
     """A lab with the engine Patroni for the tests of one file, which must leave it healthy."""
-    yield from created(FRESH_PATRONI)
+    for lab in created(FRESH_PATRONI):
+        # The lab's inventory names the engine only with the fast failover.
+        (lab.directory / "group_vars/all/engine.yml").write_text("resilience_ha_engine: patroni\n", encoding="utf-8")
+        yield lab
 
 
 @pytest.fixture(scope="session")
