@@ -105,9 +105,8 @@
           ansible.builtin.include_tasks: tasks/engine_patroni/start_restored.yml
 
     - name: Start Patroni on the primary
-      ansible.builtin.systemd_service:
-        name: "{{ resilience_host.settings.resilience_patroni_unit }}"
-        state: started
+      fraiseql.resilience.units:
+        names: ["{{ resilience_host.settings.resilience_patroni_unit }}"]
 
 - name: Rejoin the missing members
   hosts: "{{ hostvars.localhost.rejoining | default([]) }}"

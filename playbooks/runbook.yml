@@ -44,6 +44,7 @@
       fraiseql.resilience.require:
         that: told.verdict == 'passed'
         message: "{{ told.msg }}"
+        codes: "{{ ['waits_for_person'] if told.waits_for else [] }}"
         next_step: "{{ 'run the playbook of the failed step by itself. It says how to go on' if told.failed_playbook | default(none) else omit }}"
         next_playbook: "{{ told.failed_playbook | default(omit, true) }}"
         changed: true

@@ -41,6 +41,7 @@ from ansible_collections.fraiseql.resilience.plugins.plugin_utils import advice,
 from ansible_collections.fraiseql.resilience.plugins.plugin_utils.evidence import current
 
 EVIDENCE = ("fraiseql.resilience.evidence", "evidence")
+RUNBOOK = ("fraiseql.resilience.runbook", "runbook")
 
 
 class CallbackModule(CallbackBase):
@@ -58,6 +59,7 @@ class CallbackModule(CallbackBase):
         self._silent: set[str] = set()
         self._observers: set[str] = set()
         self._of_evidence: list[str] = []
+        self._of_runbook: list[str] = []
         self._messages: list[tuple[str, ...]] = []
         self._failures: dict[str, closing.Failure] = {}
 
@@ -96,12 +98,16 @@ class CallbackModule(CallbackBase):
         _judge(result, failed=False)
         if result.task.action in EVIDENCE and result.result.get("sealed"):
             self._of_evidence += closing.of_evidence(result.result["report"], result.result["path"])
+        elif result.task.action in RUNBOOK:
+            self._of_runbook = result.result.get("closing", [])
         elif any(name.endswith(closing.OWN_LINES) for name in result.task.register or ()):
             for one in result.result.get("results", [result.result]):
                 self._messages.append(tuple(closing.of_message(one.get("msg"))))
 
     def v2_runner_on_failed(self, result: t.Any, ignore_errors: bool = False) -> None:  # noqa: ARG002
         _judge(result, failed=True)
+        if closing.WAITS in result.result.get("codes", ()):
+            return
         advised = (result.result.get(name) for name in ("next_step", "next_command"))
         self._failures[result.host.name] = closing.Failure(result.task.get_name(), *advised)
 
@@ -140,6 +146,7 @@ class CallbackModule(CallbackBase):
         lines += self._of_evidence
         if left_open := current.opened():
             lines.append(f"Evidence, not sealed: {left_open.path}")
+        lines += self._of_runbook
         lines += closing.of_failures({host: one for host, one in self._failures.items() if stats.failures.get(host)})
         if lines:
             self._display.banner("RESULT")

@@ -147,7 +147,8 @@ class _Work:
             if isinstance(came, run.Asked):
                 asked = {"step": came.where, "key": came.key}
                 asked["possible"] = {word: one.means for word, one in came.possible.items()}
-                self._ask(came)
+                show(question := self._question(came))
+                answer["closing"] = [f"Not finished: {self._what.root} waits for a person at {came.where}.", *question]
                 words = f"{self._what.root} needs a person at step {came} Evidence so far: {path}"
                 return {**answer, "verdict": "unknown", "end": None, "waits_for": asked, "msg": words}
             answer["failed_playbook"] = walk.failed_playbook(
@@ -158,9 +159,10 @@ class _Work:
         words = (
             f"{self._what.root} ended with the verdict {came.verdict}: {came.reason} ({came.where}). Evidence: {path}"
         )
+        answer["closing"] = [] if sealed["verdict"] == "passed" else [words]
         return {**answer, "verdict": sealed["verdict"], "end": end, "waits_for": None, "msg": words}
 
-    def _ask(self, asked: run.Asked) -> None:
+    def _question(self, asked: run.Asked) -> list[str]:
         again = {"resilience_runbook_mode": "run", "resilience_runbook": self._what.root}
         if self._given_parameters:
             again["resilience_runbook_parameters"] = self._given_parameters
@@ -170,7 +172,7 @@ class _Work:
             given = ",".join(f"{key}={answer}" for key, answer in answers.items())
             return advice.playbook_command("runbook", {**again, ANSWERS: given}, self._variables)
 
-        show(screen.question(asked, command))
+        return screen.question(asked, command)
 
     def _record(self) -> record.Record:
         """The record of an earlier run that has not ended, else a new one."""

@@ -58,5 +58,6 @@ class ActionModule(ActionBase):
                 f"systemctl failed for {', '.join(units)}: {' '.join(answer.stderr.split())}",
                 next_step="read the log with the command below, remove the cause, and run this command again",
                 next_shell=shlex.join(["journalctl", "--no-pager", "--lines=30", *(f"--unit={one}" for one in units)]),
+                next_host=self._task.delegate_to,
                 changed=True,
             )

@@ -55,6 +55,12 @@ control:
     cannot be read, state is null, and reason says why.
   returned: success
   type: dict
+reasons:
+  description: If PostgreSQL does not answer, what its control file, its fence and the end of its log say. Else empty.
+  returned: success
+  type: list
+  elements: str
+  sample: ["the control file is damaged, so PostgreSQL cannot start"]
 signals:
   description: Which of the files standby.signal, recovery.signal and backup_label exist.
   returned: success

@@ -190,6 +190,11 @@ waits_for:
     - C(key) is the key for O(answers). It is empty if an approval or a parameter is missing.
   returned: O(state=run)
   type: dict
+closing:
+  description: Unless the runbook has passed, the last lines of the run. They are its end, or its question and answers.
+  returned: O(state=run)
+  type: list
+  elements: str
 steps:
   description:
     - Everything that was done, in order. Each entry has C(utc), C(step), C(title), C(outcome), C(took_seconds), C(said)

@@ -11,6 +11,8 @@ from collections.abc import Iterator, Mapping
 
 #: If a debug task registers this name, or a role's name that ends so, the end of a successful run repeats its message.
 OWN_LINES: t.Final = "result_lines"
+#: The code of a task that fails only because a runbook waits for a person. The run ends with the question instead.
+WAITS: t.Final = "waits_for_person"
 
 
 class Failure(t.NamedTuple):

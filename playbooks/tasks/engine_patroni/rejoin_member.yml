@@ -20,10 +20,8 @@
   when: "'descriptor' in setup_marks.stdout_lines"
 
 - name: engine_patroni | rejoin_member | Start Patroni on the member
-  ansible.builtin.systemd_service:
-    name: "{{ resilience_host.settings.resilience_patroni_unit }}"
-    enabled: true
-    state: started
+  fraiseql.resilience.units:
+    names: ["{{ resilience_host.settings.resilience_patroni_unit }}"]
   when: not new_host
 
 - name: engine_patroni | rejoin_member | Create the login roles that the member will use

@@ -16,10 +16,8 @@
 
 # Clients should not wait for the role.
 - name: engine_patroni | start_restored | Start Patroni on the restored member
-  ansible.builtin.systemd_service:
-    name: "{{ resilience_host.settings.resilience_patroni_unit }}"
-    state: started
-    daemon_reload: true
+  fraiseql.resilience.units:
+    names: ["{{ resilience_host.settings.resilience_patroni_unit }}"]
 
 - name: engine_patroni | start_restored | Complete the setup of Patroni on the restored member
   ansible.builtin.include_role:

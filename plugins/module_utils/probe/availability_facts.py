@@ -65,9 +65,15 @@ class Recorder:
     def __init__(self, folder: Path = FOLDER) -> None:
         self._journal = Journal(folder)
         self._open: Transactions | None = None
+        self._is_new = not any(folder.glob("*"))
 
     def add(self, one: Transactions) -> None:
-        """:raises UnknownError: the journal cannot be written now. The next call tries again."""
+        """A new journal begins with the first commit. Before it, the playbook site still sets the service up.
+
+        :raises UnknownError: the journal cannot be written now. The next call tries again.
+        """
+        if self._is_new and self._open is None and one.outcome != "committed":
+            return
         if self._open is not None and self._open.takes(one):
             self._open = self._open.with_next(one)
         else:

@@ -21,6 +21,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     fencing,
     rejoin,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.following_rules import obstacle
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 
 SIGNALS = ("standby.signal", "recovery.signal", "backup_label")
 
@@ -29,6 +31,7 @@ def facts(member: t.Mapping[str, t.Any], *, run: Runner) -> dict[str, t.Any]:
     """All facts about the member. The keys are those of module member_info."""
     data_dir = Path(member["data_dir"])
     in_recovery = demotion.in_recovery(LocalServer.of(member, run))
+    control = _control(member, run)
     return {
         "name": member["name"],
         "role": {True: "standby", False: "primary", None: None}[in_recovery],
@@ -37,7 +40,8 @@ def facts(member: t.Mapping[str, t.Any], *, run: Runner) -> dict[str, t.Any]:
             "active": _said(["systemctl", "is-active", member["unit"]], run),
             "enabled": _said(["systemctl", "is-enabled", member["unit"]], run),
         },
-        "control": _control(member, run),
+        "control": control,
+        "reasons": list(_reasons(member, control, run)) if in_recovery is None else [],
         "signals": [name for name in SIGNALS if (data_dir / name).exists()],
         "data_dir": str(data_dir),
         "free_bytes": disk.free_bytes(data_dir),
@@ -50,6 +54,17 @@ def facts(member: t.Mapping[str, t.Any], *, run: Runner) -> dict[str, t.Any]:
             "diverged_wal": _folders(diverged.FOLDER, "*"),
         },
     }
+
+
+def _reasons(member: t.Mapping[str, t.Any], control: dict[str, t.Any] | None, run: Runner) -> t.Iterator[str]:
+    """What the host shows of why its PostgreSQL does not answer."""
+    if control is None:
+        yield f"{member['data_dir']} has no control file"
+    elif control["reason"] or control["damaged"]:
+        yield control["reason"] or "the control file is damaged, so PostgreSQL cannot start"
+    if fencing.MARK.exists():
+        yield "the member is fenced"
+    yield obstacle(ServerLog.of(member, run).tail()).reason
 
 
 def _control(member: t.Mapping[str, t.Any], run: Runner) -> dict[str, t.Any] | None:

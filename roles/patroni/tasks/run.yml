@@ -26,10 +26,8 @@
 
 # The primary comes first: Patroni makes a running primary the leader.
 - name: run | Start and enable Patroni on the primary
-  ansible.builtin.systemd_service: &running
-    name: "{{ resilience_patroni_unit }}"
-    enabled: true
-    state: started
+  fraiseql.resilience.units:
+    names: ["{{ resilience_patroni_unit }}"]
   when: "'primary' in __patroni_there.stdout_lines"
 
 - name: run | Write Patroni's dynamic configuration
@@ -40,7 +38,8 @@
   when: "'primary' in __patroni_there.stdout_lines and not (ansible_check_mode and __resilience_adopting)"
 
 - name: run | Start and enable Patroni on the standbys
-  ansible.builtin.systemd_service: *running
+  fraiseql.resilience.units:
+    names: ["{{ resilience_patroni_unit }}"]
 
 # Patroni now manages these settings. If the file stayed, two programs would set them.
 - name: run | Remove replication settings that Patroni replaces

@@ -17,8 +17,8 @@
   when: inventory_hostname == __postgresql_restarted and resilience_ha_engine == 'patroni'
 
 - name: restart_member | Restart PostgreSQL on the member
-  ansible.builtin.systemd_service:
-    name: "{{ resilience_host.postgresql.unit }}"
+  fraiseql.resilience.units:
+    names: ["{{ resilience_host.postgresql.unit }}"]
     state: restarted
   when: inventory_hostname == __postgresql_restarted and resilience_ha_engine != 'patroni'
 

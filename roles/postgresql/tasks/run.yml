@@ -1,14 +1,17 @@
 ---
-- name: run | Start and enable PostgreSQL on a member that has data
+# The systemd of Debian 12 does not notice a new directory of drop-ins.
+- name: run | Load the start guard
   ansible.builtin.systemd_service:
-    name: "{{ __postgresql_unit }}"
-    enabled: true
-    state: started
-    daemon_reload: "{{ __postgresql_guard in __postgresql_placed.changed_files }}"
-  when: __postgresql_has_data | bool
+    daemon_reload: true
+  when: __postgresql_has_data | bool and __postgresql_guard in __postgresql_placed.changed_files
 
 - name: run | Reload PostgreSQL if its configuration changed
   ansible.builtin.meta: flush_handlers
+
+- name: run | Start and enable PostgreSQL on a member that has data
+  fraiseql.resilience.units:
+    names: ["{{ __postgresql_unit }}"]
+  when: __postgresql_has_data | bool
 
 - name: run | Read whether the member is the primary or a standby
   fraiseql.resilience.shell_info:

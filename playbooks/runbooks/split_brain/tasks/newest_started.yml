@@ -35,7 +35,6 @@
       delegate_to: "{{ newest.name }}"
 
     - name: newest_started | Start PostgreSQL on the member with the newest history
-      ansible.builtin.systemd_service:
-        name: "{{ newest.unit.name }}"
-        state: started
+      fraiseql.resilience.units:
+        names: ["{{ newest.unit.name }}"]
       delegate_to: "{{ newest.name }}"

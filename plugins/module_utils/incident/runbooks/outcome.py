@@ -122,8 +122,8 @@ def _said(ran: Ran) -> Iterator[str]:
 
 
 def _reasons(result: Mapping[str, t.Any]) -> Iterator[str]:
-    """Yield why a module's verdict is not passed."""
-    if result.get("verdict") in ("failed", "unknown"):
+    """Yield why a module's verdict is not passed, or what a module without a verdict has found."""
+    if result.get("verdict") != "passed":
         yield from map(str, result.get("reasons", ()))
         for name, text in (("hazards", "detail"), ("checks", "reason")):
             for one in result.get(name) or ():

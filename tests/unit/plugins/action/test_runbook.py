@@ -213,11 +213,13 @@ def test_a_run_stops_for_a_question_and_continues_with_the_answer(cellar: Cellar
     assert "cellar_wet needs a person at step choose: Does it still rise?" in said, first.stdout
     assert f"Evidence so far: {cellar.evidence}" in said
     assert "it rises → The water is drained (To undo: pour it back)" in said
+    result = first.stdout.partition("\nRESULT *")[2]
+    assert "resilience_runbook_answers=choose=" in result and "Failed" not in result, result
     second = cellar.copied(first, "it stands")
     assert second.returncode != 0 and "The main is shut by hand\n  Turn the wheel." in second.stdout, second.stdout
     third = cellar.copied(second, "It is done")
     assert third.returncode != 0
-    assert "cellar_wet ended with the verdict failed: Call the plumber (lost)" in " ".join(third.stdout.split())
+    assert "cellar_wet ended with the verdict failed: Call the plumber (lost)" in third.stdout.partition("\nRESULT *")[2]
     assert cellar.story() == [
         "look failure", "look failure again", "choose success", "look failure again", "shut success", "drain success",
         "dry failure",

@@ -17,6 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery impor
     fencing,
     member_facts,
     rejoin,
+    server_log,
 )
 from ansible_collections.fraiseql.resilience.plugins.modules import member_info
 
@@ -31,7 +32,7 @@ class Host:
         (self.data / "global" / "pg_control").touch()
         self.member = {
             "name": "pg-a1", "bin_dir": "/pg", "data_dir": str(self.data), "unit": "postgresql@17-main.service",
-            "socket_dir": "/run/pg", "port": 5432, "os_user": "postgres",
+            "socket_dir": "/run/pg", "port": 5432, "os_user": "postgres", "version": 17, "cluster_name": "main",
         }  # fmt: skip
         self.server: str | None = "t"
         self.says = {"is-active": "active", "is-enabled": "enabled"}
@@ -59,6 +60,7 @@ def host(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Host:
     monkeypatch.setattr(fencing, "MARK", tmp_path / "fenced")
     monkeypatch.setattr(rejoin, "STATE", tmp_path / "rejoin.json")
     monkeypatch.setattr(diverged, "FOLDER", tmp_path / "diverged")
+    monkeypatch.setattr(server_log, "path_of", lambda _member: str(tmp_path / "server.log"))
     return Host(tmp_path)
 
 
@@ -76,6 +78,15 @@ def test_a_stopped_and_masked_member_can_be_read(host: Host) -> None:
     assert facts["control"]["state"] == "in archive recovery"
     assert facts["left_over"]["fenced"] is True
     assert facts["free_bytes"] > 0
+
+
+def test_a_member_that_is_down_says_what_its_host_shows(host: Host, tmp_path: Path) -> None:
+    (tmp_path / "server.log").write_text("LOG:  checkpoint starting\nPANIC:  could not fsync file\n")
+    host.control = f"WARNING: Calculated CRC checksum does not match value stored in file.\n{CONTROL}"
+    assert host.facts()["reasons"] == []
+    host.server = None
+    control, log = host.facts()["reasons"]
+    assert "control file is damaged" in control and log == "PANIC:  could not fsync file"
 
 
 def test_leftovers_of_operations_are_reported(host: Host) -> None:

@@ -117,3 +117,9 @@ def test_an_incomplete_line_is_reported_and_the_others_are_read(tmp_path: Path) 
 
 def test_without_records_there_are_no_lines(tmp_path: Path) -> None:
     assert journal.read(tmp_path / "none").records == ()
+
+
+def test_failures_count_only_after_the_first_commit_that_an_observer_has_ever_seen(tmp_path: Path) -> None:
+    told(tmp_path, (0, "failed"), (1, "unknown"), (2, "committed"))
+    told(tmp_path, (3, "failed"))
+    assert read(tmp_path) == [(2, 0, "UP", 1), (3, 0, "DOWN", 1)]
