@@ -13,9 +13,10 @@ knows already adds nothing:
 from __future__ import annotations
 
 import json
+import math
 import typing as t
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.records_rules import moment
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError
@@ -30,6 +31,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.sever
 ALERTS = "alerts"
 #: Alerts that report an incident, and no fault.
 OWN = frozenset({"FirstResponse", "IncidentNeedsHelp"})
+#: Alerts that mean that clients cannot write. Most alerts that begin meanwhile are consequences, so they join.
+OUTAGE = frozenset({"NoPrimary", "CommitsHang", "GatewayDown", "GatewayLeadsNowhere", "TransactionsFail"})
 #: Open incidents of a cluster. In a storm of alerts without a common cause, later alerts join the newest incident.
 MOST_OPEN = 5
 #: Seconds without a new entry after which an open incident takes no new alerts. So a new fault gets its own response.
@@ -105,10 +108,23 @@ def _text(value: t.Any) -> str:
 
 @dataclass(frozen=True)
 class Known:
-    """The alerts of an incident: for each fingerprint, whether it fires, and since when or until when."""
+    """The alerts of an incident: for each fingerprint, whether it fires, and since when or until when.
 
-    names: frozenset[str]
-    states: Mapping[str, tuple[bool, float]]
+    ``outages``: the fingerprints of its alerts in :data:`OUTAGE`.
+    """
+
+    names: frozenset[str] = frozenset()
+    states: Mapping[str, tuple[bool, float]] = field(default_factory=dict)
+    outages: frozenset[str] = frozenset()
+
+    def told(self, name: str, fingerprint: str, *, firing: bool, at: float) -> Known:
+        outages = self.outages | {fingerprint} if name in OUTAGE else self.outages
+        return Known(self.names | {name}, {**self.states, fingerprint: (firing, at)}, outages)
+
+    @property
+    def outage_end(self) -> float:
+        """Until when clients could not write, in seconds since 1970."""
+        return max((math.inf if firing else at for firing, at in map(self.states.__getitem__, self.outages)), default=0)
 
     def news(self, alert: Alert) -> bool:
         """Whether the alert changes what an open incident knows."""
@@ -117,16 +133,16 @@ class Known:
 
 
 def known(incident: Incident) -> Known:
-    names, states = set(), {}
+    found = Known()
     for entry in incident.entries:
         if entry["kind"] != ALERTS:
             continue
         for one in entry.get("alerts") or ():
             # Another host may have written a damaged line.
             if isinstance(one, dict) and {"name", "fingerprint", "firing", "at"} <= one.keys():
-                names.add(str(one["name"]))
-                states[str(one["fingerprint"])] = (one["firing"] is True, moment(one, "at") or 0.0)
-    return Known(frozenset(names), states)
+                at = moment(one, "at") or 0.0
+                found = found.told(str(one["name"]), str(one["fingerprint"]), firing=one["firing"] is True, at=at)
+    return found
 
 
 class Sorting:
@@ -183,18 +199,18 @@ class Sorting:
     def _fits(self, incident: Incident, alert: Alert) -> bool:
         """A person's incident has no alerts at first, and then takes any."""
         names = self._known[incident.id].names
-        return not names or alert.name in names or any(alert.name in one and names & set(one) for one in self._causes)
+        if not names or alert.name in names or alert.at <= self._known[incident.id].outage_end:
+            return True
+        return any(alert.name in one and names & set(one) for one in self._causes)
 
     def _join(self, name: str, alert: Alert) -> None:
-        before = self._known[name]
-        states = {**before.states, alert.fingerprint: (alert.firing, alert.at)}
-        self._known[name] = Known(before.names | {alert.name}, states)
+        self._known[name] = self._known[name].told(alert.name, alert.fingerprint, firing=alert.firing, at=alert.at)
         self._news.setdefault(name, []).append(alert)
 
     def _new(self, alert: Alert) -> str:
         name = incident_rules.new_id(self._found, self._cluster, self._now)
         self._found.append(Incident(name, (), cluster=self._cluster))
-        self._known[name] = Known(frozenset(), {})
+        self._known[name] = Known()
         self._first[name] = alert
         return name
 

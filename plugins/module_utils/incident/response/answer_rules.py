@@ -52,9 +52,15 @@ def _mine(entry: Entry, own: str, now: float) -> bool:
 
 
 def best(incident: Incident, ranked: Sequence[Match]) -> Match | None:
-    """The first runbook for the incident's alerts, or else the first one."""
+    """The first runbook for the incident's alerts, unless the first one of all explains its signs. Else that one."""
     names = known(incident).names
-    return next((one for one in ranked if names.intersection(one.book.alerts)), ranked[0] if ranked else None)
+    own = (one for one in ranked if names.intersection(one.book.alerts) and not _follows(one, ranked[0]))
+    return next(own, ranked[0] if ranked else None)
+
+
+def _follows(one: Match, cause: Match) -> bool:
+    """Clients wait for the pool, for example, if the primary is down."""
+    return bool(one.hosts) and set(one.speaks_for).isdisjoint(cause.unexplained)
 
 
 def found(

@@ -219,7 +219,9 @@ def test_a_run_stops_for_a_question_and_continues_with_the_answer(cellar: Cellar
     assert second.returncode != 0 and "The main is shut by hand\n  Turn the wheel." in second.stdout, second.stdout
     third = cellar.copied(second, "It is done")
     assert third.returncode != 0
-    assert "cellar_wet ended with the verdict failed: Call the plumber (lost)" in third.stdout.partition("\nRESULT *")[2]
+    assert (
+        "cellar_wet ended with the verdict failed: Call the plumber (lost)" in third.stdout.partition("\nRESULT *")[2]
+    )
     assert cellar.story() == [
         "look failure", "look failure again", "choose success", "look failure again", "shut success", "drain success",
         "dry failure",

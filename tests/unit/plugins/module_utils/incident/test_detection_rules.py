@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import copy
 import typing as t
 from dataclasses import replace
 
@@ -15,6 +16,8 @@ from sample_cluster import HANGS, KINDS, LEADS, MEMBERS, Lab, Standing
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident import detection_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.detection_rules import Match, Recognition
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.observation_rules import observed
+from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.record.incident_rules import Incident
+from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.response import answer_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.runbooks.document import (
     Runbook,
     built,
@@ -477,6 +480,21 @@ def test_the_right_runbook_is_recognised(name: str, way: str, lab: Lab, books: l
     assert first.score > detection_rules.THRESHOLD, told
     # If another runbook had the same score, the result would depend on chance.
     assert not others or first.score > others[0].score, told
+
+
+@pytest.mark.parametrize(
+    ("alert", "name"), [("PoolWaits", "primary_crash"), ("CertificateExpires", "certificate_expiry")]
+)
+def test_an_incident_gets_its_own_runbook_unless_it_is_a_consequence(
+    alert: str, name: str, books: list[Runbook]
+) -> None:
+    lab = copy.deepcopy(next(lab for one, _way, lab in SCENARIOS if one == "primary_crash"))
+    lab.fails("observer", "pgbouncer", POOL.format(waiting=1, used=0), "waiting")
+    lab.warns("pg-a2", "certificate", "/host.crt ends in 20 days").fires(alert)
+    told = {"name": alert, "fingerprint": "1", "firing": True, "at": "2026-12-19T03:12:00Z"}
+    incident = Incident("20261219T031200Z-lab", ({"kind": "alerts", "alerts": [told]},))
+    found = answer_rules.best(incident, detection_rules.ranked(books, lab.observed()))
+    assert found is not None and found.book.id == name
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.incident.respo
 
 #: 2026-12-19T03:12:00Z
 NOW = 1_797_649_920.0
-CAUSES = [("NoPrimary", "TransactionsFail"), ("ArchivingFails",)]
+CAUSES = [("NoPrimary", "TransactionsFail", "PostgresDown"), ("ArchivingFails",)]
 HOUR = 3600.0
 
 
@@ -60,11 +60,20 @@ def book() -> Book:
 
 
 def test_alerts_with_a_common_runbook_join_one_incident(book: Book) -> None:
-    book.take(alert("TransactionsFail"), alert("ArchivingFails", severity="sev2"))
+    book.take(alert("PostgresDown"), alert("ArchivingFails", severity="sev2"))
     book.take(alert("NoPrimary"))
-    assert book.alerts == [{"TransactionsFail", "NoPrimary"}, {"ArchivingFails"}]
+    assert book.alerts == [{"PostgresDown", "NoPrimary"}, {"ArchivingFails"}]
     assert [one.severity for one in book.incidents] == ["sev1", "sev2"]
-    assert book.incidents[0].summary == "TransactionsFail of orders"
+    assert book.incidents[0].summary == "PostgresDown of orders"
+
+
+def test_alerts_that_begin_while_clients_cannot_write_join_that_incident(book: Book) -> None:
+    book.take(alert("NoPrimary"))
+    book.take(alert("NoStandbyLeft", NOW + 60))
+    book.take(alert("NoPrimary", NOW + 120, firing=False))
+    # Alertmanager has inhibited the first one until now.
+    book.take(alert("PoolWaits", NOW + 30), alert("ArchivingFails", NOW + 121))
+    assert book.alerts == [{"NoPrimary", "NoStandbyLeft", "PoolWaits"}, {"ArchivingFails"}]
 
 
 def test_a_worse_alert_raises_the_severity(book: Book) -> None:
