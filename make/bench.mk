@@ -22,9 +22,13 @@ ONLY ?=
 # Measurements that need no lab of `make drill`.
 HERE := window verify_standard_1gb growth_1gb growth_3gb growth_10gb first_drill sabotage attacks table_kinds backup_tps paging health green_faults linter contradictions exposure ci drill_series_slow misspelt site_speed newcomer advice bad_changes planted_secrets alerts_lost site_pages awx_objects fleet_status_10 fleet_status_100 adoption small_sites own_hosts lab_from_copy reported missing_parts switchover_obstacles kills soak old_faults
 
+NEEDS_LAB = $(filter-out $(HERE),$(or $(ONLY),all))
+
 .PHONY: bench
 
-bench: setup $(if $(filter-out $(HERE),$(or $(ONLY),all)),$(PROTECTED)) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
+# A figure names the present product. So the playbook site first replaces the programs of an older lab.
+bench: setup $(if $(NEEDS_LAB),$(PROTECTED)) ## Measure recovery on the lab (takes hours) and write docs/benchmarks.json and its pages. ONLY=switchover: one measurement
+	$(if $(NEEDS_LAB),$(ON_LAB) fraiseql.resilience.site)
 	$(WITH_HELPERS) python tests/bench/run.py $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(BUSY),--busy) $(ONLY)
 	$(VENV)/bin/python scripts/benchmarks_page.py
 	$(VENV)/bin/python scripts/reference.py

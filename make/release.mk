@@ -12,5 +12,5 @@ RELEASE = $(IN_VENV) python scripts/release.py $(if $(REPOSITORY),--repository '
 release: setup ## Build the release that galaxy.yml names, and check it as Galaxy does. Nothing is tagged without TAG=yes
 	$(RELEASE) --ready
 	$(PROVE) --check
-	$(MAKE) test-fast
+	$(MAKE) test
 	$(RELEASE) $(if $(filter yes,$(TAG)),--tag)

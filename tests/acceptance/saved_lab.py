@@ -21,8 +21,8 @@ from pathlib import Path
 from lab_hosts import Lab, eventually
 from labs import TOP, play
 
-#: What decides how the hosts are set up.
-PRODUCT = ("meta", "playbooks", "plugins", "roles", "extensions/molecule/vars/timers.yml")
+#: What users run, and the timers with which labs are set up.
+PRODUCT = ("awx", "meta", "playbooks", "plugins", "roles", "extensions/molecule/vars/timers.yml")
 IMAGES = "localhost/fraiseql-resilience-saved"
 #: Podman cannot list its images while it removes those of another lab, which may be of another checkout.
 ALONE = ("flock", "/run/lock/fraiseql-resilience-images")

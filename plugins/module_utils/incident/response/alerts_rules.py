@@ -32,7 +32,7 @@ ALERTS = "alerts"
 #: Alerts that report an incident, and no fault.
 OWN = frozenset({"FirstResponse", "IncidentNeedsHelp"})
 #: Alerts that mean that clients cannot write. Most alerts that begin meanwhile are consequences, so they join.
-OUTAGE = frozenset({"NoPrimary", "CommitsHang", "GatewayDown", "GatewayLeadsNowhere", "TransactionsFail"})
+OUTAGE = frozenset({"NoPrimary", "CommitsHang", "GatewayDown", "TransactionsFail"})
 #: Open incidents of a cluster. In a storm of alerts without a common cause, later alerts join the newest incident.
 MOST_OPEN = 5
 #: Seconds without a new entry after which an open incident takes no new alerts. So a new fault gets its own response.

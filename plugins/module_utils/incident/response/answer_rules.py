@@ -54,8 +54,8 @@ def _mine(entry: Entry, own: str, now: float) -> bool:
 def best(incident: Incident, ranked: Sequence[Match]) -> Match | None:
     """The first runbook for the incident's alerts, unless the first one of all explains its signs. Else that one."""
     names = known(incident).names
-    own = (one for one in ranked if names.intersection(one.book.alerts) and not _follows(one, ranked[0]))
-    return next(own, ranked[0] if ranked else None)
+    own = next((one for one in ranked if names.intersection(one.book.alerts)), None)
+    return own if own and not _follows(own, ranked[0]) else next(iter(ranked), None)
 
 
 def _follows(one: Match, cause: Match) -> bool:

@@ -482,19 +482,27 @@ def test_the_right_runbook_is_recognised(name: str, way: str, lab: Lab, books: l
     assert not others or first.score > others[0].score, told
 
 
-@pytest.mark.parametrize(
-    ("alert", "name"), [("PoolWaits", "primary_crash"), ("CertificateExpires", "certificate_expiry")]
-)
-def test_an_incident_gets_its_own_runbook_unless_it_is_a_consequence(
-    alert: str, name: str, books: list[Runbook]
-) -> None:
+def answered(lab: Lab, books: list[Runbook], *alerts: str) -> str | None:
+    """The runbook that the first response names for an incident with these alerts."""
+    told = [{"name": one, "fingerprint": one, "firing": True, "at": "2026-12-19T03:12:00Z"} for one in alerts]
+    incident = Incident("20261219T031200Z-lab", ({"kind": "alerts", "alerts": told},))
+    found = answer_rules.best(incident, detection_rules.ranked(books, lab.observed()))
+    return found and found.book.id
+
+
+@pytest.mark.parametrize(("name", "way", "lab"), SCENARIOS, ids=[f"{name}-{way}" for name, way, _lab in SCENARIOS])
+def test_the_first_response_names_the_right_runbook(name: str, way: str, lab: Lab, books: list[Runbook]) -> None:
+    [alerts] = [one.alerts for one in books if one.id == name]
+    assert {answered(lab, books, *some) for some in [alerts, *zip(alerts)]} == {name}
+
+
+def test_an_incident_gets_its_own_runbook_unless_it_is_a_consequence(books: list[Runbook]) -> None:
     lab = copy.deepcopy(next(lab for one, _way, lab in SCENARIOS if one == "primary_crash"))
     lab.fails("observer", "pgbouncer", POOL.format(waiting=1, used=0), "waiting")
-    lab.warns("pg-a2", "certificate", "/host.crt ends in 20 days").fires(alert)
-    told = {"name": alert, "fingerprint": "1", "firing": True, "at": "2026-12-19T03:12:00Z"}
-    incident = Incident("20261219T031200Z-lab", ({"kind": "alerts", "alerts": [told]},))
-    found = answer_rules.best(incident, detection_rules.ranked(books, lab.observed()))
-    assert found is not None and found.book.id == name
+    lab.warns("pg-a2", "certificate", "/host.crt ends in 20 days").fires("PoolWaits").fires("CertificateExpires")
+    assert answered(lab, books, "PoolWaits") == "primary_crash"
+    assert answered(lab, books, "CertificateExpires") == "certificate_expiry"
+    assert answered(lab, books, "CertificateExpires", "NoPrimary") == "primary_crash"
 
 
 @pytest.mark.parametrize(
