@@ -25,8 +25,9 @@ PAGE = """\
 
 <!-- Written by `make proof` from the files in records/ and benchmarks.json. -->
 
-What was tested and measured on the product `{product}`. This is a hash of the files in `awx`, `meta`, `playbooks`, `plugins`
-and `roles`, and of the timers of the tests' labs; a result for other files does not count. To repeat it, run `make proof AGAIN=1` in a clone.
+What was tested and measured on the product `{product}`. This is a hash of the files in `awx`, `meta`, `playbooks`,
+`plugins` and `roles`, and of the timers of the tests' labs. A result for other files does not count.
+To repeat it, run `make proof AGAIN=1` in a clone.
 
 **{verdict}**
 

@@ -132,8 +132,10 @@ def _wrong_value(name: str, value: t.Any, option: Spec) -> Iterator[str]:
     """Ansible's own messages would show the value or its keys, which may be secret."""
     if value in (None, ""):
         return
+    # With no_log, Ansible would mask each value of a dictionary in all further output, also the name of a host.
+    checked = {**option, "no_log": False} if option.get("type") == "dict" else dict(option)
     try:
-        errors = list(ArgumentSpecValidator({name: dict(option)}).validate({name: value}).errors)
+        errors = list(ArgumentSpecValidator({name: checked}).validate({name: value}).errors)
     except (TypeError, ValueError, ArithmeticError, AttributeError) as error:  # Ansible expects only what JSON has
         errors = [error]
     # A template is not evaluated, because it may ask a vault that is down in a disaster.

@@ -208,3 +208,15 @@ def reached(path: Path, seen: set[Path]) -> t.Iterator[str]:
 def test_each_playbook_has_a_result(name: str) -> None:
     texts = "".join(reached(PLAYBOOKS / name, set()))
     assert "state: sealed" in texts or "register: result_lines" in texts
+
+
+@pytest.mark.parametrize(
+    "given",
+    [
+        {"resilience_fence_agent": {"path": "/bin/true", "options": {"plug": "orders", "password": "hunter22"}}},
+        {"resilience_client_login": {"user": "till", "password": "hunter22", "database": "orders"}},
+    ],
+)
+def test_a_name_beside_a_password_is_not_masked(tmp_path: Path, given: dict[str, t.Any]) -> None:
+    task = {"ansible.builtin.debug": {"msg": "orders is healthy"}, "register": "result_lines"}
+    assert "orders is healthy" in result_of(tmp_path, task, options=["-e", json.dumps(given)])
