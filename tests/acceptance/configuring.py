@@ -25,13 +25,14 @@ RUN_SECONDS = 900
 REJECTS_APPLICATION = "hostssl all +till all reject"
 
 
-def configurations(lab: Lab) -> dict[str, str]:
+def configurations(lab: Lab) -> set[tuple[str, str]]:
+    """Each host with the hash of each of its files. A failed comparison then names the files."""
     # Patroni writes postgresql.conf again after each change in etcd. The same settings can have another text.
     files = f"{FILES} | grep -v '/postgresql.conf$'" if lab.engine == "patroni" else FILES
     found = {name: lab.said(name, files) for name in [*lab.members, *lab.group("gateways")]}
     if lab.engine == "patroni":
         found["etcd"] = lab.said(lab.members[0], SHARED)
-    return found
+    return {(name, line) for name, text in found.items() for line in text.splitlines()}
 
 
 def writes(lab: Lab) -> bool:
