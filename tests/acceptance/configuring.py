@@ -13,9 +13,10 @@ from pathlib import Path
 from lab_hosts import Lab, Played
 
 #: Files of a host's configuration. Programs and their hashes belong to the version of the collection, not to it.
+#: The playbook site empties setup.record before it changes a host, so that the run after a failure skips no role.
 FILES = (
     "find /etc/postgresql /etc/patroni /etc/pgbouncer /etc/haproxy /etc/pgbackrest.conf /etc/fraiseql-resilience"
-    " -type f ! -name written.json -exec sha256sum {} + 2>/dev/null | sort"
+    " -type f ! -name written.json ! -name setup.record -exec sha256sum {} + 2>/dev/null | sort"
 )
 #: Patroni's dynamic configuration.
 SHARED = "patronictl --config-file /etc/patroni/config.yml show-config"
