@@ -206,7 +206,7 @@ def test_two_observers_open_one_incident(site: Site) -> None:
     second = site.second_observer()
     site.observer.start()
     second.start()
-    now = alert(ago=0)
+    now = alert("PostgresDown", ago=0)
     with ThreadPoolExecutor(2) as pool:
         answers = list(pool.map(lambda host: host.send(now), (second, site.observer)))
     assert [status for status, _text in answers] == [200, 200]
