@@ -4,7 +4,8 @@
 """Links that postgres or prometheus create in their directories must not lead root to other files.
 
 Each operation first runs on clean directories. This shows which files it writes and removes there. Then it runs again
-with links in these places. Every file outside must keep its content, owner and mode.
+with links in these places. Every file outside must keep its content, owner and mode. And no reader may return the
+content of a file of root.
 """
 
 from __future__ import annotations
@@ -27,6 +28,7 @@ from unittest import mock
 import pytest
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import (
+    content_manifest,
     metrics,
     records,
     scheduled_backup,
@@ -35,17 +37,21 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import 
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.catalogue import Catalogue
 from ansible_collections.fraiseql.resilience.plugins.module_utils.configuration import old_files
-from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import RefusedError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery import (
     armed,
+    controldata_facts,
     demotion,
     diverged,
     fencing,
+    hold,
     promotion,
     received_wal,
     rejoin,
+    replay,
     restore,
 )
+from ansible_collections.fraiseql.resilience.plugins.module_utils.recovery.server_log import ServerLog
 
 USERS = ("postgres", "prometheus")
 
@@ -313,3 +319,40 @@ def test_a_link_in_place_of_the_metrics_directory_opens_no_directory_of_root(hos
         metrics_linked(host)
     assert host.of_root.stat().st_mode & 0o777 == 0o700
     assert not list(host.of_root.iterdir())
+
+
+HISTORY = "lib/data/pg_wal/00000002.history"
+#: A place that postgres can replace, a text that the reader understands, and the reader.
+READERS: dict[str, tuple[str, str, t.Callable[[Host, Path], object]]] = {
+    "configuration": ("etc/x.conf", "WORD", lambda _host, path: content_manifest.configuration(path.parent)),
+    "server log": ("log/x.log", "WORD", lambda host, path: ServerLog(str(path), "", "postgres", run, 0).tail()),
+    "history": (HISTORY, "1 0/1 WORD", lambda host, _path: controldata_facts.own_history(host.member, 2)),
+    "end of a recovery": (HISTORY, "WORD", lambda host, _path: replay.read_history(mock.Mock(**host.member), 2)),
+    "armed program": ("state/demotion.json", '{"a": "WORD"}', lambda _host, _path: armed.state(armed.DEMOTION)),
+    "held clients": ("state/hold.json", '{"a": "WORD"}', lambda _host, path: hold.read_state(str(path))),
+    "results": ("state/results.jsonl", '{"a": "WORD"}\n', lambda _host, path: records.read(path)),
+    "catalogue": ("state/catalogue.jsonl", '{"a": "WORD"}\n', lambda _host, path: verification._lines(path)),
+}
+
+
+@pytest.mark.attack
+@pytest.mark.parametrize(("place", "text", "reader"), READERS.values(), ids=READERS)
+def test_a_planted_link_never_shows_a_file_of_root(
+    hosts: t.Callable[[], Host], place: str, text: str, reader: t.Callable[[Host, Path], object]
+) -> None:
+    host = hosts()
+    # Debian's directory of logs belongs to root, and postgres writes there through its group.
+    (host.top / "log").mkdir()
+    path, secret = host.top / place, host.secret("secret")
+    secret.write_text(text)
+    path.symlink_to(secret)
+
+    def shown() -> str:
+        try:
+            return str(reader(host, path))
+        except (ResilienceError, OSError) as error:
+            return str(error)
+
+    assert "WORD" not in shown()
+    secret.chmod(0o644)
+    assert "WORD" in shown()

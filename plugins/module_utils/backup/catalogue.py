@@ -31,8 +31,7 @@ def read(path: Path, schema: str) -> list[Line]:
     Lines without this schema are ignored, and so are damaged ones: a full disk can leave half a line.
     """
     try:
-        with owned_files.as_owner(path, reading=True):
-            raw = path.read_bytes()
+        raw = owned_files.read_bytes(path)
     except FileNotFoundError:
         return []
     found = []

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
 import time
 import typing as t
@@ -15,6 +16,7 @@ from pathlib import Path
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import content_facts
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup.content_facts import Content, Limits
 from ansible_collections.fraiseql.resilience.plugins.module_utils.cluster.local_sql import LocalServer
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.clock import poll
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import UnknownError
@@ -75,12 +77,16 @@ def confirms_commits(member: t.Mapping[str, t.Any], *, run: Runner) -> bool:
 
 
 def configuration(folder: Path) -> dict[str, dict[str, str]]:
-    """Return the files of a configuration directory by path, each with hash and text. Skips private keys."""
+    """Return the files of a configuration directory by path, each with hash and text.
+
+    Skips private keys, and what the directory's owner may not read: a link there can lead to a file of root.
+    """
     files = {}
     for path in sorted(folder.rglob("*")):
-        if path.is_file() and not path.name.endswith(SECRETS) and path.stat().st_size <= FILE_BYTES:
-            text = path.read_text(encoding="utf-8", errors="surrogateescape")
-            files[str(path.relative_to(folder))] = {"sha256": digest(text), "text": text}
+        with contextlib.suppress(PermissionError):
+            if path.is_file() and not path.name.endswith(SECRETS) and path.stat().st_size <= FILE_BYTES:
+                text = owned_files.read_bytes(path).decode(errors="surrogateescape")
+                files[str(path.relative_to(folder))] = {"sha256": digest(text), "text": text}
     return files
 
 

@@ -59,7 +59,7 @@ def read(path: Path) -> Lines:
     :raises UnknownError: the file exists but cannot be read.
     """
     try:
-        content = path.read_bytes()
+        content = owned_files.read_bytes(path)
     except FileNotFoundError:
         return Lines()
     except OSError as error:

@@ -273,7 +273,7 @@ class Host:
 
     def copy(self) -> None:
         """Copy the catalogue to each repository. One that does not answer gets it after the next backup."""
-        content = self.catalogue.path.read_text(encoding="ascii")
+        content = owned_files.read_bytes(self.catalogue.path).decode("ascii")
         client = pgbackrest.Client(
             self.client.run, self.stanza, user=self.client.user, options=self.client.options, timeout=COPY_SECONDS
         )

@@ -214,7 +214,7 @@ def _lines(path: Path) -> list[dict[str, t.Any]]:
     """Return the JSON objects of a file, one on each line. Skips incomplete lines."""
     entries = []
     if path.exists():
-        for line in path.read_text(encoding="utf-8").splitlines():
+        for line in owned_files.read_bytes(path).splitlines():
             with contextlib.suppress(ValueError):
                 entries.append(json.loads(line))
     return entries

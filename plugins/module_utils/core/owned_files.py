@@ -187,15 +187,23 @@ def opened(path: Path) -> t.Iterator[t.BinaryIO]:
         yield file
 
 
+def read_bytes(path: Path) -> bytes:
+    """The bytes of a file, if the user who can replace it may read them.
+
+    :raises OSError: the file cannot be read, or is no regular file.
+    """
+    with as_owner(path, reading=True), opened(path) as file:
+        return file.read()
+
+
 def read(path: Path) -> str | None:
     """The text of a file; None if the file does not exist.
 
     :raises RefusedError: the file cannot be read.
     """
-    with as_owner(path, reading=True), refusing(path, "read"):
+    with refusing(path, "read"):
         try:
-            with opened(path) as file:
-                return io.TextIOWrapper(file, encoding="utf-8").read()
+            return io.TextIOWrapper(io.BytesIO(read_bytes(path)), encoding="utf-8").read()
         except FileNotFoundError:
             return None
 

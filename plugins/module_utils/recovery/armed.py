@@ -78,8 +78,7 @@ def member(path: str = MEMBER) -> dict[str, t.Any]:
 def state(armed: Armed) -> dict[str, t.Any]:
     """The program's last report; empty if it never ran."""
     try:
-        with open(armed.state_file, encoding="utf-8") as file:
-            said: dict[str, t.Any] = json.load(file)
+        said: dict[str, t.Any] = json.loads(owned_files.read_bytes(Path(armed.state_file)))
     except FileNotFoundError:
         return {}
     return said

@@ -175,7 +175,7 @@ def own_history(member: t.Mapping[str, t.Any], timeline: int) -> list[TimelineSw
     path = Path(member["data_dir"]) / "pg_wal" / history_file_name(timeline)
     try:
         # After a loss of power, a file that was not synced can consist of zeros.
-        return parse_history(path.read_text(encoding="utf-8").strip("\0"))
+        return parse_history(owned_files.read_bytes(path).decode().strip("\0"))
     except OSError as error:
         raise UnknownError(f"{member['name']} cannot read its timeline history: {error.strerror}: {path}") from error
 

@@ -111,11 +111,10 @@ def plan(run: Runner, request: Request) -> dict[str, t.Any]:
 def read_state(path: str) -> dict[str, t.Any] | None:
     """The content of the state file; None if it does not exist. The file is replaced atomically."""
     try:
-        with open(path, encoding="utf-8") as stream:
-            state: dict[str, t.Any] = json.load(stream)
-            return state
+        state: dict[str, t.Any] = json.loads(owned_files.read_bytes(Path(path)))
     except (FileNotFoundError, ValueError):
         return None
+    return state
 
 
 def already_done(request: Request) -> dict[str, t.Any] | None:

@@ -272,7 +272,7 @@ def read_history(member: Member, number: int) -> str:
     """
     path = Path(member.data_dir) / "pg_wal" / history_file_name(number)
     try:
-        return path.read_text(encoding="utf-8")
+        return owned_files.read_bytes(path).decode()
     except OSError as error:
         raise UnknownError(
             f"it is unknown whether recovery reached its target, because {path} cannot be read: {error.strerror}",

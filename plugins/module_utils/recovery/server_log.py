@@ -10,6 +10,7 @@ import typing as t
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command import Runner
 
 #: At most this many bytes are read from the end of the server's log.
@@ -42,9 +43,11 @@ class ServerLog:
         return cls.from_now(path_of(member), member["data_dir"], member["os_user"], run)
 
     def read(self) -> str:
-        """The new lines. Root does not read the collector's file, because the user postgres chooses it."""
-        text = _read_from(self.path, self.begin)
-        if not (collected := COLLECTED.search(text or _read_from(self.path, 0).rstrip().rpartition("\n")[2])):
+        """The new lines. Root reads no log itself, because the user postgres can put a link in its place."""
+        with owned_files.as_user(self.os_user):
+            text = _read_from(self.path, self.begin)
+            collected = COLLECTED.search(text or _read_from(self.path, 0).rstrip().rpartition("\n")[2])
+        if not collected:
             return text
         argv = ["sh", "-c", NEWEST_LOG, "log", self.data_dir, collected[1], str(LOG_TAIL_BYTES)]
         newest = self.run(argv, timeout=10, user=self.os_user, check=False).stdout
@@ -59,16 +62,16 @@ class ServerLog:
 def _size(path: str) -> int:
     try:
         return Path(path).stat().st_size
-    except FileNotFoundError:
+    except OSError:
         return 0
 
 
 def _read_from(path: str, begin: int) -> str:
     try:
-        with open(path, "rb") as log:
+        with owned_files.opened(Path(path)) as log:
             size = _size(path)
             # A log that is shorter than before has been rotated, so all of it is new.
             log.seek(max(begin if begin <= size else 0, size - LOG_TAIL_BYTES))
             return log.read().decode("utf-8", errors="replace")
-    except FileNotFoundError:
+    except OSError:
         return ""

@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.repository import keys_rules
 
 DESCRIPTOR = Path("/etc/fraiseql-resilience/repository.json")
@@ -26,7 +27,7 @@ def given() -> list[str]:
 def wrong(stanza: str) -> str:
     """Describe which backups need a key that is not configured; empty if there are none, or no catalogue."""
     try:
-        catalogue = (CATALOGUES / stanza / "catalogue.jsonl").read_text(encoding="utf-8")
+        catalogue = owned_files.read_bytes(CATALOGUES / stanza / "catalogue.jsonl").decode()
     except OSError:
         return ""
     return keys_rules.missing(keys_rules.wanted(keys_rules.catalogue(catalogue)), given())

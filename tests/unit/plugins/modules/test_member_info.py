@@ -32,7 +32,7 @@ class Host:
         (self.data / "global" / "pg_control").touch()
         self.member = {
             "name": "pg-a1", "bin_dir": "/pg", "data_dir": str(self.data), "unit": "postgresql@17-main.service",
-            "socket_dir": "/run/pg", "port": 5432, "os_user": "postgres", "version": 17, "cluster_name": "main",
+            "socket_dir": "/run/pg", "port": 5432, "os_user": "root", "version": 17, "cluster_name": "main",
         }  # fmt: skip
         self.server: str | None = "t"
         self.says = {"is-active": "active", "is-enabled": "enabled"}

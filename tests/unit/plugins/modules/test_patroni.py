@@ -53,7 +53,7 @@ def given(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, t.Any]:
     monkeypatch.setattr(patroni, "INTERVAL", 0.01)
     descriptor = tmp_path / "member.json"
     tls = {"port": 8009, "ca": "ca", "cert": "cert", "key": "key"}
-    member = {"name": "pg-a1", "address": "pg-a1", "cluster": "orders", "os_user": "postgres", "patroni": tls}
+    member = {"name": "pg-a1", "address": "pg-a1", "cluster": "orders", "os_user": "root", "patroni": tls}
     member |= {"unit": "patroni.service", "data_dir": str(tmp_path)}
     descriptor.write_text(json.dumps(member), encoding="utf-8")
     monkeypatch.setattr(server_log, "path_of", lambda _member: str(tmp_path / "server.log"))
@@ -191,7 +191,7 @@ def test_patronictl_gets_the_candidate(
 
     monkeypatch.setattr(armed, "arm", arm)
     assert patroni.act({**given, "state": "armed"}, False) == {"changed": True, "events": [{"name": "armed"}]}
-    assert asked == [(armed.SWITCHOVER, "T", 60.0, "postgres", ["--candidate=pg-a2"])]
+    assert asked == [(armed.SWITCHOVER, "T", 60.0, "root", ["--candidate=pg-a2"])]
 
 
 def test_waiting_changes_nothing(

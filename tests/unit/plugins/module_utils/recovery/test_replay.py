@@ -45,7 +45,7 @@ def member(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> replay.Member:
         data_dir=str(tmp_path),
         socket_dir="/var/run/postgresql",
         port=5432,
-        os_user="postgres",
+        os_user="root",
         log_file=str(tmp_path / "postgresql.log"),
     )
 
