@@ -76,7 +76,7 @@ DRILLED := lab-test-default lab-test-patroni
 README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/$* RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/$* $(LAB_OF_$*)
 LAB_OF_default := ENGINE=manual LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e lab_compile_once=true \
   -e @extensions/molecule/vars/timers.yml -e @extensions/molecule/vars/in_use.yml"
-LAB_OF_patroni := LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true"
+LAB_OF_patroni := LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true -e lab_sandbox=true"
 
 $(DRILLED): lab-test-%: setup
 	$(README_LAB) $(MAKE) lab-down

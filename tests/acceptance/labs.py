@@ -20,10 +20,13 @@ FOLDER = TOP / "build" / f"acceptance{_SUFFIX}"
 
 
 def own_lab(name: str, block: int, **more: t.Any) -> dict[str, t.Any]:
-    """The variables of this worker's lab, within 198.19.``block``.0/21. No other lab may have this name or block."""
+    """The variables of this worker's lab, within 198.19.``block``.0/21. No other lab may have this name or block.
+
+    systemd confines its services, as it does on real hosts.
+    """
     return {
         "lab_name": f"{name}{_SUFFIX}", "lab_subnet": f"198.19.{block + _OFFSET}.0/22",
-        "lab_directory": str(FOLDER / name), "lab_compile_once": True, "resilience_cluster": "lab",
+        "lab_directory": str(FOLDER / name), "lab_compile_once": True, "lab_sandbox": True, "resilience_cluster": "lab",
         "resilience_confirm": "lab", "resilience_evidence_directory": str(FOLDER / "evidence"), **more,
     }  # fmt: skip
 

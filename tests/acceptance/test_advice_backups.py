@@ -82,7 +82,7 @@ def damaged_remains(scene: Scene) -> t.Iterator[None]:
 
 # Parts that the playbook site creates ---------------------------------------------------------------------------------
 
-LATENCIES = "/var/lib/fraiseql-resilience/latencies/latency"
+LATENCIES = "/var/lib/fraiseql-resilience-latencies/latency"
 AGENT = "resilience-health.socket resilience-health.service"
 
 

@@ -13,7 +13,7 @@ from series import Series
 
 LAB = {
     "lab_name": "newer", "lab_subnet": "198.19.128.0/20", "lab_newer_versions": True, "lab_monitoring": True,
-    "lab_compile_once": True, "resilience_monitoring": False,
+    "lab_compile_once": True, "lab_sandbox": True, "resilience_monitoring": False,
 }  # fmt: skip
 LOWEST = {"postgresql-18": "18", "pgbackrest": "2.60", "patroni": "4.1", "prometheus": "3.5"}
 

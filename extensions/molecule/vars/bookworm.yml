@@ -7,6 +7,7 @@ lab_login: sudo
 lab_jump_host: true
 lab_ipv6: true
 lab_compile_once: true
+lab_sandbox: true
 lab_subnet: 198.19.240.0/20
 lab_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/bookworm"
 resilience_cluster: lab

@@ -3,6 +3,7 @@
 lab_name: molecule-patroni
 lab_debian_release: trixie
 lab_compile_once: true
+lab_sandbox: true
 lab_subnet: 198.19.208.0/20
 lab_directory: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/build/molecule/patroni"
 resilience_ha_engine: patroni
