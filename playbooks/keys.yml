@@ -23,23 +23,16 @@
         unreadable: report
       register: held
 
-    - name: Check whether the repository host has a list of all backups
-      ansible.builtin.stat:
-        path: "{{ catalogue_path }}"
-        get_checksum: false
-      register: catalogued
-
     - name: Read which encryption key each backup needs
-      ansible.builtin.slurp:
-        path: "{{ catalogue_path }}"
+      fraiseql.resilience.shell_info:
+        cmd: test ! -e {{ catalogue_path | quote }} || runuser --user=postgres -- timeout 60 cat {{ catalogue_path | quote }}
       register: catalogue
-      when: catalogued.stat.exists
 
     # The keys that hosts use now must be in escrow too, even if no backup in a catalogue uses them yet.
     - name: Compare the encryption keys of the backups with key escrow
       fraiseql.resilience.key_escrow_info:
         state: checked
-        catalogue: "{{ catalogue.content | b64decode if catalogued.stat.exists else omit }}"
+        catalogue: "{{ catalogue.stdout }}"
         present: "{{ held.backups | map(attribute='label') }}"
         backups: "{{ in_use | from_yaml }}"
       register: escrow

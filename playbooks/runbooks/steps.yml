@@ -93,7 +93,7 @@ steps:
     task: {playbook: rejoin, variables: {resilience_cluster: $CLUSTER, resilience_confirm: $CLUSTER}}
     command:
       - {host: repositories, run: sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --type=incr --no-backup-standby backup}
-      - {host: $MEMBER, run: "sudo test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
+      - {host: $MEMBER, run: "sudo -u postgres test -e $DATA/standby.signal || ! pgrep --list-full --exact postgres"}
       - {host: $MEMBER, run: sudo systemctl stop postgresql@$VERSION-$INSTANCE.service}
       - host: $MEMBER
         run: |
@@ -168,7 +168,7 @@ steps:
       - host: $PRIMARY
         run: |
           # Copy the WAL of this timeline from repository 2.
-          TIMELINE=$(sudo ls $DATA/pg_wal | grep history | tail -n 1 | cut --characters 1-8)
+          TIMELINE=$(sudo -u postgres ls $DATA/pg_wal | grep history | tail -n 1 | cut --characters 1-8)
           sudo -u postgres pgbackrest --stanza=$STANZA --repo=2 repo-ls --recurse archive/$STANZA |
             grep --only-matching --extended-regexp "${TIMELINE:?}([0-9A-F]{16}-|\\.history)" | tr --delete - | xargs -I {} sudo -u postgres sh -c "
               pgbackrest --stanza=$STANZA --repo=2 archive-get {} /var/lib/postgresql/{} &&
@@ -200,7 +200,7 @@ command:
     - host: $CANDIDATE
       run: |
         # Fetch it.
-        sudo rm --recursive --force /var/lib/fraiseql-resilience/received-wal/new
+        sudo -u postgres rm --recursive --force /var/lib/fraiseql-resilience/received-wal/new
         sudo -u postgres mkdir /var/lib/fraiseql-resilience/received-wal/new
         sudo -u postgres pgbackrest --stanza=$STANZA --repo=1 --raw repo-get received.tar |
           sudo -u postgres tar --extract --transform 's/.partial$//' --directory /var/lib/fraiseql-resilience/received-wal/new
@@ -209,13 +209,13 @@ command:
     - host: $CANDIDATE
       run: |
         # Find its last record. The newest segment may not have a complete one yet.
-        for SEGMENT in $(sudo ls /var/lib/fraiseql-resilience/received-wal/new | tail -n 2 | tac); do
-          LAST=$(sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump /var/lib/fraiseql-resilience/received-wal/new/$SEGMENT 2>/dev/null |
-            grep -oP 'lsn: \K[^,]+' | tail -n 1)
+        for SEGMENT in $(sudo -u postgres ls /var/lib/fraiseql-resilience/received-wal/new | tail -n 2 | tac); do
+          LAST=$(sudo -u postgres /usr/lib/postgresql/$VERSION/bin/pg_waldump /var/lib/fraiseql-resilience/received-wal/new/$SEGMENT 2>/dev/null |
+            grep -oP '^rmgr: .*?lsn: \K[0-9A-F]+/[0-9A-F]+' | tail -n 1)
           [ -z "$LAST" ] || break
         done
         # Use this WAL if the standby does not have that record.
-        sudo /usr/lib/postgresql/$VERSION/bin/pg_waldump --start=${LAST:?} --limit=1 $DATA/pg_wal/$SEGMENT ||
+        sudo -u postgres /usr/lib/postgresql/$VERSION/bin/pg_waldump --start=${LAST:?} --limit=1 $DATA/pg_wal/$SEGMENT ||
           sudo -u postgres sh -c 'mv /var/lib/fraiseql-resilience/received-wal/new/* /var/lib/fraiseql-resilience/received-wal'
         # Promote the standby as soon as it has replayed that record.
         timeout 600 sh -c "until sudo -u postgres psql -XAtc \"SELECT pg_promote() WHERE pg_last_wal_replay_lsn() > '$LAST'\" | grep -x t; do sleep 1; done"
@@ -236,7 +236,7 @@ command:
         sudo rm --force /var/lib/fraiseql-resilience/promotion.json
         sudo systemd-run --unit=resilience-promotion --collect --uid=postgres --property=RuntimeDirectory=resilience-promotion \
           /usr/local/lib/fraiseql-resilience/promote_when_shut_down.py --token=by-hand --deadline=600
-        timeout 20 sh -c 'until sudo grep --quiet "state\": \"armed" /var/lib/fraiseql-resilience/promotion.json; do sleep 1; done'
+        timeout 20 sh -c 'until sudo -u postgres grep --quiet "state\": \"armed" /var/lib/fraiseql-resilience/promotion.json; do sleep 1; done'
     - host: $GATEWAY
       run: >-
         sudo systemd-run --unit=resilience-hold --collect --wait
@@ -300,7 +300,8 @@ command:
   create_repository:
     - host: repositories
       run: |
-        sudo install --directory --owner postgres --group postgres --mode 750 /var/lib/pgbackrest /var/lib/fraiseql-resilience/received-wal/$STANZA
+        sudo install --directory --owner postgres --group postgres --mode 750 /var/lib/pgbackrest
+        sudo -u postgres mkdir --parents --mode 750 /var/lib/fraiseql-resilience/received-wal/$STANZA
         sudo systemctl start pgbackrest.service resilience-receivewal.service
         timeout 60 sh -c "until sudo -u postgres pgbackrest --stanza=$STANZA stanza-create; do sleep 1; done"
 

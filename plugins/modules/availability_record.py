@@ -24,7 +24,7 @@ options:
   directory:
     description: Directory of the record.
     type: path
-    default: /var/lib/fraiseql-resilience/availability
+    default: /var/lib/fraiseql-resilience-availability
 seealso:
   - module: fraiseql.resilience.availability_report
 """

@@ -62,7 +62,7 @@ options:
   directory:
     description: Directory with the agent's samples. It has a subdirectory for each check.
     type: path
-    default: /var/lib/fraiseql-resilience/latencies
+    default: /var/lib/fraiseql-resilience-latencies
 seealso:
   - module: fraiseql.resilience.availability_record
 """

@@ -182,7 +182,7 @@ def act(params: dict[str, t.Any], check_mode: bool) -> dict[str, t.Any]:
 def recorded(record: Path) -> set[str]:
     """Return the hashes of receivers that have accepted a message. Without a readable file, each one gets a message."""
     try:
-        return set(json.loads(record.read_text(encoding="utf-8")))
+        return set(json.loads(owned_files.read_bytes(record)))
     except (OSError, ValueError, TypeError):
         return set()
 

@@ -379,7 +379,8 @@ def judged(path: Path, connection: dict[str, t.Any], cut: Cut | None, timeout: f
     :raises UnknownError: the ledger cannot be read.
     """
     try:
-        lines = path.read_text(encoding="utf-8", errors="replace").splitlines()
+        with owned_files.opened(path) as file:
+            lines = file.read().decode(errors="replace").splitlines()
     except OSError as error:
         raise UnknownError(
             f"it is unknown whether acknowledged rows were lost: the probe's list of its commits cannot be read"

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from lab_hosts import Lab
 
-RECORD = "/var/lib/fraiseql-resilience/availability"
+RECORD = "/var/lib/fraiseql-resilience-availability"
 FAULT_SECONDS = 6.0
 
 
@@ -90,4 +90,4 @@ def test_a_baseline_needs_enough_samples_and_ignores_incidents(lab: Lab, tmp_pat
     played = lab.play("baseline", tmp_path, "--check", "--diff", incidents=[], **few)
     assert played.rc == 0, played.said
     assert re.search(r"hour \d+: p95 0\.\d+ s of \d+", played.said), played.said
-    assert "baseline" not in lab.said(lab.primary, "ls /var/lib/fraiseql-resilience/latencies/latency")
+    assert "baseline" not in lab.said(lab.primary, "ls /var/lib/fraiseql-resilience-latencies/latency")

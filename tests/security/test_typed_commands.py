@@ -8,6 +8,7 @@ from __future__ import annotations
 import functools
 import os
 import pwd
+import re
 import shutil
 import subprocess
 import tempfile
@@ -86,3 +87,28 @@ def test_root_edits_no_file_that_postgresql_names(folder: Path, question: str) -
         subprocess.run(["bash", "-c", command], cwd=folder, env=environment, check=False, capture_output=True)
     assert own.read_text() != "host all all all reject\n", "the attack did not run"
     assert of_root.read_text() == "host all all all reject\n"
+
+
+def test_root_only_creates_moves_and_removes_files_of_postgres() -> None:
+    """Any other program may follow a link, and show or change a file of root."""
+    of_postgres = r"\$DATA|/var/l(?:ib|og)/postgresql|/etc/postgresql|/var/lib/fraiseql-resilience/"
+    lines = "\n".join(typed()).replace("\\\n", "")
+    assert set(re.findall(rf"sudo (?!-u )(\S+)[^|&\n]*?(?:{of_postgres})", lines)) == {"mkdir", "mv", "chown", "rm"}
+
+
+@pytest.mark.attack
+def test_a_message_in_the_wal_does_not_become_a_command(tmp_path: Path) -> None:
+    """Every role may call pg_logical_emit_message, and pg_waldump prints its prefix."""
+    [command] = {one for one in typed() if "pg_waldump" in one and "pg_promote" in one}
+    record = (
+        "rmgr: LogicalMessage len (rec/tot): 71/ 71, tx: 0, lsn: 0/03000060, prev 0/03000028, desc: MESSAGE"
+        ' non-transactional, prefix "lsn: $(touch ran),"; payload (0 bytes): '
+    )
+    # A stand-in for the programs of postgres. It has one segment with this record, and notes each statement.
+    sudo = 'case "$3" in ls) echo 1;; */pg_waldump) echo "$RECORD";; psql) echo "$5" >asked; echo t;; esac'
+    (tmp_path / "sudo").write_text(f"#!/bin/sh\n{sudo}\n")
+    (tmp_path / "sudo").chmod(0o755)
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "RECORD": record}
+    subprocess.run(["bash", "-c", command], cwd=tmp_path, env=environment, check=True, capture_output=True)
+    assert "'0/03000060'" in (tmp_path / "asked").read_text()
+    assert not (tmp_path / "ran").exists()

@@ -141,5 +141,14 @@ def test_the_exposure_of_each_service_is_limited(
     assert found <= MOST, f"{source.name}: add the filter fraiseql.resilience.sandbox to its section [Service]"
 
 
+@pytest.mark.attack
+def test_systemd_gives_a_service_no_directory_that_another_user_can_replace(units: dict[Path, Path]) -> None:
+    """systemd follows links there. The user postgres owns /var/lib/fraiseql-resilience."""
+    settings = re.findall(r"(?m)^StateDirectory=(.*)", "".join(path.read_text() for path in units.values()))
+    directories = " ".join(settings).split()
+    assert directories
+    assert [name for name in directories if name.startswith("fraiseql-resilience/")] == []
+
+
 def test_few_services_are_exceptions() -> None:
     assert sum(bool(WHY.search(path.read_text(encoding="utf-8"))) for path in UNITS) <= EXCEPTIONS

@@ -14,7 +14,7 @@
 
     - name: Read which hosts the drill has hit
       fraiseql.resilience.shell_info:
-        cmd: test ! -e /var/lib/fraiseql-resilience/drill || cat /var/lib/fraiseql-resilience/drill
+        cmd: test ! -e /var/lib/fraiseql-resilience-drill || cat /var/lib/fraiseql-resilience-drill
       loop: "{{ resilience_layout.observers + resilience_layout.deputies }}"
       delegate_to: "{{ item }}"
       ignore_unreachable: true

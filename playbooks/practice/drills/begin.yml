@@ -16,7 +16,7 @@
         cmd: |
           echo answers
           test ! -e /etc/lab-host/ssh_host_ed25519_key || echo lab
-          test ! -e /var/lib/fraiseql-resilience/drill || echo drill
+          test ! -e /var/lib/fraiseql-resilience-drill || echo drill
           test ! -x /usr/sbin/nft || echo nft
           test -z "$(ls /var/lib/resilience-faults 2>/dev/null)" || echo faults
       register: drill_marks

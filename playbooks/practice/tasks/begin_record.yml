@@ -6,8 +6,7 @@
     executable: /bin/bash
     cmd: |
       set -euo pipefail -o noclobber
-      mkdir -p /var/lib/fraiseql-resilience
-      printf '%s\n' {{ ([resilience_scenario] + drill_plan.victims) | map('quote') | join(' ') }} >/var/lib/fraiseql-resilience/drill
+      printf '%s\n' {{ ([resilience_scenario] + drill_plan.victims) | map('quote') | join(' ') }} >/var/lib/fraiseql-resilience-drill
   changed_when: true
 
 - name: begin_record | Store the time of the drill's begin in a variable

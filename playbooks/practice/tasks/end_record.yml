@@ -4,6 +4,6 @@
   fraiseql.resilience.owned_files:
     files: "{{ [record] + [mark] * (resilience_layout.monitoring | int) }}"
   vars:
-    record: {dest: /var/lib/fraiseql-resilience/drill, state: absent}
+    record: {dest: /var/lib/fraiseql-resilience-drill, state: absent}
     mark: {dest: "{{ resilience_layout.hosts[recorder].settings.backup_metrics_directory }}/resilience_drill.prom", state: absent}
   delegate_to: "{{ recorder }}"

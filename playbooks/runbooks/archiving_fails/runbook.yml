@@ -71,7 +71,7 @@ steps:
         run: |
           sudo -u postgres psql --command "SELECT name, setting, sourcefile FROM pg_settings WHERE name LIKE 'archive%'"
           sudo -u postgres psql --command 'SELECT * FROM pg_stat_archiver'
-          sudo grep --no-filename --invert-match --extended-regexp 'starting up|not yet accepting|Consistent recovery state' \
+          sudo -u postgres grep --no-filename --invert-match --extended-regexp 'starting up|not yet accepting|Consistent recovery state' \
             /var/log/postgresql/postgresql-*.log | tail --lines 50
           df --human-readable
     next: {success: cause, failure: cause, unknown: cause}

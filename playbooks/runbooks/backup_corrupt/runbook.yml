@@ -57,7 +57,7 @@ steps:
     command:
       - host: repositories
         run: |
-          sudo tail --lines 5 /var/lib/fraiseql-resilience/verifications/$STANZA/results.jsonl
+          sudo -u postgres tail --lines 5 /var/lib/fraiseql-resilience/verifications/$STANZA/results.jsonl
           systemctl list-units --failed 'resilience-*'
           sudo -u postgres pgbackrest --stanza=$STANZA info
     next: {success: files, failure: files, unknown: files}

@@ -141,7 +141,7 @@ steps:
     evidence: [the lines of the log around the mistake]
     task: {module: member_info, host: $PRIMARY}
     command:
-      - {host: $PRIMARY, run: sudo tail --lines 500 /var/log/postgresql/postgresql-$VERSION-$INSTANCE.log}
+      - {host: $PRIMARY, run: sudo -u postgres tail --lines 500 /var/log/postgresql/postgresql-$VERSION-$INSTANCE.log}
     next: {success: plan, failure: plan, unknown: plan}
   - id: plan
     type: check

@@ -71,7 +71,7 @@ steps:
     command:
       - host: $PRIMARY
         run: |
-          sudo tail --lines 200 /var/log/postgresql/postgresql-$VERSION-$INSTANCE.log
+          sudo -u postgres tail --lines 200 /var/log/postgresql/postgresql-$VERSION-$INSTANCE.log
           sudo journalctl --since -1h --unit postgresql@$VERSION-$INSTANCE.service
           sudo journalctl --since -1h --dmesg
           df --human-readable

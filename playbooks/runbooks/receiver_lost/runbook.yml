@@ -51,7 +51,7 @@ steps:
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER, resilience_verify_within: 0}}
     command:
       - {host: $REPOSITORY, run: systemctl show --property ActiveState resilience-receivewal.service | grep -x ActiveState=active}
-      - {host: $REPOSITORY, run: "sudo grep '\"state\": \"streaming\"' /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json"}
+      - {host: $REPOSITORY, run: "sudo -u postgres grep '\"state\": \"streaming\"' /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json"}
     next: {success: steady, failure: keep, unknown: keep}
   - id: keep
     type: check
@@ -79,7 +79,7 @@ steps:
     command:
       - {host: $REPOSITORY, run: sudo systemctl start resilience-receivewal.service}
       - host: $REPOSITORY
-        run: timeout 60 sh -c "until sudo grep -q streaming /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json; do sleep 1; done"
+        run: timeout 60 sh -c "until sudo -u postgres grep -q streaming /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json; do sleep 1; done"
     next: {success: receives, failure: escalated, unknown: escalated}
   - id: receives
     type: check
@@ -89,7 +89,7 @@ steps:
     task: {playbook: verify, variables: {resilience_cluster: $CLUSTER}}
     command:
       - {host: $REPOSITORY, run: systemctl show --property ActiveState resilience-receivewal.service | grep -x ActiveState=active}
-      - {host: $REPOSITORY, run: "sudo grep '\"state\": \"streaming\"' /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json"}
+      - {host: $REPOSITORY, run: "sudo -u postgres grep '\"state\": \"streaming\"' /var/lib/fraiseql-resilience/received-wal/$STANZA/receiver.json"}
     next: {success: done, failure: escalated, unknown: escalated}
   - {id: steady, type: end, title: pg_receivewal streams; find out why the alert fired, verdict: unknown}
   - {id: done, type: end, title: pg_receivewal streams, verdict: passed}

@@ -80,7 +80,7 @@ steps:
       - host: $MEMBER
         run: |
           ls -l /var/lib/fraiseql-resilience/fenced
-          sudo grep --no-filename --invert-match --extended-regexp 'starting up|not yet accepting|Consistent recovery state' \
+          sudo -u postgres grep --no-filename --invert-match --extended-regexp 'starting up|not yet accepting|Consistent recovery state' \
             /var/log/postgresql/postgresql-*.log | tail --lines 100
           sudo journalctl --since -1h --unit 'postgresql@*'
           sudo journalctl --since -1h --dmesg

@@ -12,6 +12,7 @@ from collections import Counter
 from pathlib import Path
 
 from ansible_collections.fraiseql.resilience.plugins.module_utils.backup import records
+from ansible_collections.fraiseql.resilience.plugins.module_utils.core import owned_files
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats import instant
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import baseline_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.journal import Journal
@@ -83,7 +84,7 @@ class BaselineFile:
 
 def read(path: Path) -> records.Record | None:
     try:
-        found: t.Any = json.loads(path.read_text(encoding="utf-8"))
+        found: t.Any = json.loads(owned_files.read_bytes(path))
     except (OSError, ValueError):
         return None
     return found if isinstance(found, dict) and found.get("schema") == baseline_rules.SCHEMA else None

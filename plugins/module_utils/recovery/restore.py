@@ -145,7 +145,7 @@ class Place:
     def running(self) -> int | None:
         """The PID of a postmaster that runs in the directory; None if there is none."""
         try:
-            pid = int((self.data_dir / "postmaster.pid").read_text(encoding="utf-8").split()[0])
+            pid = int(owned_files.read_bytes(self.data_dir / "postmaster.pid").split()[0])
             alive = Path(f"/proc/{pid}/comm").read_text(encoding="utf-8").startswith("postgres")
         except (OSError, ValueError, IndexError):
             return None

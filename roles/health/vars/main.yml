@@ -8,10 +8,11 @@ __health_heartbeat: "{{ health_heartbeat | bool and resilience_layout.observers 
 __health_keeps_record: "{{ __health_heartbeat | bool and __health_is_observer | bool }}"
 __health_keeps_latencies: "{{ health_baselines | bool and (__health_is_member | bool or __health_keeps_record | bool) }}"
 # Directories below /var/lib that systemd creates for the agent. The agent can write nowhere else.
+# systemd gives them to the agent's user and follows links, so their parent must belong to root.
 __health_state: >-
-  {{ (['fraiseql-resilience/availability'] if __health_keeps_record | bool else [])
-     + (['fraiseql-resilience/latencies'] if __health_keeps_latencies | bool else []) }}
-__health_latencies: "{{ '/var/lib/fraiseql-resilience/latencies/' if health_baselines | bool else '' }}"
+  {{ (['fraiseql-resilience-availability'] if __health_keeps_record | bool else [])
+     + (['fraiseql-resilience-latencies'] if __health_keeps_latencies | bool else []) }}
+__health_latencies: "{{ '/var/lib/fraiseql-resilience-latencies/' if health_baselines | bool else '' }}"
 __health_place: "{{ (health_listen_address | regex_replace('^(.*:.*)$', '[\\1]') ~ ':') if health_listen_address else '' }}"
 # The check "clock" compares this host's clock with those of the other hosts.
 __health_peers: >-
@@ -101,7 +102,7 @@ __health_defaults:
       pgbouncer_settings: {kind: pgbouncer_settings, port: "{{ resilience_host.settings.gateway_port }}", needs: {pgbouncer: hard}}
 __health_through_gateways:
   kind: heartbeat
-  record: /var/lib/fraiseql-resilience/availability
+  record: /var/lib/fraiseql-resilience-availability
   baseline: "{{ __health_latencies and __health_latencies ~ 'heartbeat' }}"
   host: "{{ __resilience_entrances | map(attribute='address') | join(',') }}"
   port: "{{ resilience_layout.hosts[resilience_layout.gateway].settings.gateway_port }}"

@@ -180,9 +180,9 @@ def test_agents_get_valid_settings_for_their_hosts(site: t.Any) -> None:
     assert gate["checks"]["primaries"]["members"] == {A: f"http://{A}:18008", B: f"http://{B}:18008"}
     assert all("\nFreeBind=true\n" in one["/etc/systemd/system/resilience-health.socket"] for one in files.values())
     beat = gate["checks"]["heartbeat"]
-    assert (beat["host"], beat["port"], beat["record"]) == (GATE, 16432, "/var/lib/fraiseql-resilience/availability")
+    assert (beat["host"], beat["port"], beat["record"]) == (GATE, 16432, "/var/lib/fraiseql-resilience-availability")
     assert "heartbeat_seen" in member["checks"] and "heartbeat_seen" not in gate["checks"]
-    assert member["checks"]["latency"]["baseline"] == "/var/lib/fraiseql-resilience/latencies/latency"
+    assert member["checks"]["latency"]["baseline"] == "/var/lib/fraiseql-resilience-latencies/latency"
     assert member["access"]["hosts"] == [GATE]
     assert (gate["checks"]["login"]["user"], gate["checks"]["login"]["port"]) == ("orders", 16432)
     socket = files[A]["/etc/systemd/system/resilience-health.socket"]
