@@ -90,8 +90,10 @@ def diagram(block: re.Match[str]) -> str:
 
 def kept(page: str, pages: t.Collection[str], source: Path, link: re.Match[str]) -> str:
     """A link between pages as it is. Other files are copied for it, and a link to a folder becomes normal text."""
-    words, path, _anchor = link.groups()
+    words, path, anchor = link.groups()
     target = posixpath.normpath(posixpath.join(posixpath.dirname(page), path))
+    if target == START:
+        return f"[{words}]({path.removesuffix(START)}index.md{anchor})"
     if "://" in path or target in pages or not (TOP / target).exists():
         return link[0]
     if (TOP / target).is_dir():

@@ -84,7 +84,7 @@ class SmallSite:
 
     def play_lab(self, playbook: str, **more: t.Any) -> None:
         own = {"lab_name": self.name, "lab_subnet": self.subnet, "lab_directory": str(self.lab.directory)}
-        own |= {"lab_debian_release": self.release, "lab_compile_once": True, **self.more}
+        own |= {"lab_debian_release": self.release, "lab_compile_once": True, "lab_sandbox": True, **self.more}
         del vars(self)["lab"]
         play(playbook, "localhost,", {**own, **more})
 
