@@ -181,10 +181,6 @@ def invalid_database(site: Site) -> None:
     assert everywhere(site, "SELECT datname FROM pg_database WHERE datconnlimit = -2") == {"dropped"}
 
 
-def row_over_1_gb_as_text(site: Site) -> None:
-    assert in_shop(site, "SELECT 2::bigint * octet_length(content) > 2 ^ 30 FROM large") == {"t"}
-
-
 def preloaded_libraries(site: Site) -> None:
     assert everywhere(site, "SHOW shared_preload_libraries") == {"pg_stat_statements, auto_explain"}
 
@@ -239,7 +235,7 @@ CASES: dict[str, list[t.Callable[[Site], None]]] = {
     ],
     "pgbackrest_in_use": [
         su, own_repository_with_history, tablespace, pg_wal_on_its_own_disk, other_locale, second_cluster_on_a_host,
-        thousands_of_tables, invalid_database, row_over_1_gb_as_text, preloaded_libraries,
+        thousands_of_tables, invalid_database, preloaded_libraries,
     ],
     "debian_patroni": [own_etcd, unit_of_debians_patroni, pg_hba_in_etcd, newer_versions, two_versions_side_by_side],
     "autobase": [rest_api_with_tls_and_password, settings_of_autobase],

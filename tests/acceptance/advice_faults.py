@@ -21,6 +21,7 @@ SSH_TABLE = """table inet advice {
   chain incoming { type filter hook input priority -300; tcp dport 22 reject with tcp reset; }
 }"""
 PROBE = "resilience-probe@probe.service"
+REPLICATION_CHECK = {"ansible.builtin.include_role": {"name": "fraiseql.resilience.replication", "tasks_from": "check"}}
 
 
 def outside(scene: Scene, host: str, namespace: str, *argv: str, stdin: str = "") -> None:

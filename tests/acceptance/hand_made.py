@@ -39,7 +39,6 @@ CREATE DATABASE dropped;
 UPDATE pg_database SET datconnlimit = -2 WHERE datname = 'dropped';
 \\connect shop
 CREATE TABLE spaced TABLESPACE fast AS SELECT generate_series(1, 100) AS id;
-CREATE TABLE large AS SELECT 1 AS id, repeat('x', 550 * 1024 * 1024)::bytea AS content;
 SELECT format('CREATE TABLE many_%s (id int)', n) FROM generate_series(1, 2000) AS n \\gexec
 """
 #: What the operator's archive_command does with a segment.

@@ -11,7 +11,16 @@ from datetime import datetime, timezone
 from pathlib import Path
 
 import pytest
-from advice_faults import changed, locked, moved_away, outside, person, run_elsewhere, unreachable_after_the_plan
+from advice_faults import (
+    REPLICATION_CHECK,
+    changed,
+    locked,
+    moved_away,
+    outside,
+    person,
+    run_elsewhere,
+    unreachable_after_the_plan,
+)
 from following import (
     Case,
     Record,
@@ -26,6 +35,7 @@ from following import (
     play,
     provoked,
     staged,
+    tasks,
     write_groups,
 )
 from lab_hosts import Lab, eventually
@@ -235,7 +245,7 @@ CASES = (
          asks=(play("repository_restore", repository_before="$moment", around=wrong_key),)),
     Case(
         settings_restored, name="configuration", asks=(
-            play(SITE, site_mode="full", around=SECOND_OF_THE_NAME),
+            tasks("members", "", REPLICATION_CHECK, around=SECOND_OF_THE_NAME),
             play("configure", postgresql_max_connections=150, postgresql_restart_allowed=True),
             play("configure", configure_deadline_seconds=5, postgresql_max_connections=150),
         ),

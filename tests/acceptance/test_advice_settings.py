@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
-from advice_faults import changed, stopped
+from advice_faults import REPLICATION_CHECK, changed, stopped
 from following import (
     Case,
     Fault,
@@ -82,7 +82,6 @@ def second_primary(scene: Scene) -> t.Iterator[None]:
     scene.said("far", "systemctl stop 'postgresql@*'; mv %s %s.second", scene.data, scene.data)
 
 
-REPLICATION_CHECK = {"ansible.builtin.include_role": {"name": "fraiseql.resilience.replication", "tasks_from": "check"}}
 MARK = "${data/var?lib/etc}.half-made"
 HALF_MADE = changed("far", f"touch {MARK}", f"rm {MARK}")
 #: The edit stays until the advised command replaces the file.

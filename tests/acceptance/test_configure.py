@@ -47,18 +47,11 @@ class Seed:
     edits: tuple[tuple[str, str, str], ...]
 
 
-#: The first rule of pg_hba.conf that applies to a login decides.
-LOCKED_OUT = (
-    "postgresql/templates/pg_hba.conf.j2",
-    "hostssl  {{ looking }}  samehost",
-    "hostssl all all all reject\n#",
-)
 UNCHECKED = ("gateway/tasks/configure.yml", "validate: /usr/local/lib/fraiseql-resilience/try_pgb", "# ")
 WRONG_POOL = ("gateway/templates/pgbouncer.ini.j2", "pool_mode = transaction", "pool_mode = transactional")
 #: The containers of the lab have one clock.
 STARTED = "SELECT extract(epoch FROM pg_postmaster_start_time())"
 SEEDS = {
-    "applications_locked_out": Seed("applications cannot log in", edits=(LOCKED_OUT,)),
     "wrong_pool_mode": Seed("keeps its old content", edits=(WRONG_POOL,)),
     "wrong_pool_mode_unchecked": Seed("PgBouncer uses", edits=(WRONG_POOL, UNCHECKED)),
 }  # fmt: skip

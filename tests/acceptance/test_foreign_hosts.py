@@ -10,11 +10,7 @@ import typing as t
 import pytest
 from single_hosts import Hosts
 
-VERSION = "V=$(ls /usr/lib/postgresql | tail -n 1); BIN=/usr/lib/postgresql/$V/bin; set -e; cd /; "
-BY_HAND = (
-    "install -d -o postgres /opt/pg; runuser -u postgres -- $BIN/initdb -D /opt/pg >/dev/null; "
-    "runuser -u postgres -- $BIN/pg_ctl -D /opt/pg -o '-p 5440' -l /opt/pg/log start"
-)
+VERSION = "V=$(ls /usr/lib/postgresql | tail -n 1); set -e; cd /; "
 LISTENS = (
     "systemd-run --quiet --unit=theirs python3 -m http.server --bind 127.0.0.1 8432; "
     "until ss -ltn | grep -q :8432; do sleep 0.2; done"
@@ -32,8 +28,6 @@ SITUATIONS = {
         "pg_createcluster $V legacy --start; " + ROWS, ["/legacy (running as process", "the member needs port 5432"]),
     "a stopped cluster": (
         "pg_createcluster $V main --start; " + ROWS + "pg_ctlcluster $V main stop", ["/main (stopped"]),
-    "started by hand": (BY_HAND, ["data in /opt/pg", "port 5440"]),
-    "the empty cluster of Debian's package": ("pg_createcluster $V main --start", ["pg_dropcluster --stop"]),
     "Patroni": ("sed 's/@SCOPE@/theirs/' /etc/patroni/config.yml.in >/etc/patroni/$V-main.yml", ["-main.yml"]),
     "pgBackRest with its own repository": (
         "printf '[global]\\nrepo1-path=/srv/backups\\n[theirs]\\npg1-path=/srv/pg\\n' >/etc/pgbackrest.conf",

@@ -195,19 +195,14 @@ def test_an_operation_works_or_refuses_at_once(scene: Scene, operation: str, par
 
 
 @pytest.mark.parametrize("part", PARTS)
-def test_status_names_the_part(scene: Scene, part: str) -> None:
-    with PARTS[part].missing(scene):
-        done, _took = run_within(AT_ONCE_SECONDS, scene, following.command(scene, following.play("status")))
-    assert re.search(PARTS[part].named, errors(done)), done.stdout[-3000:]
-    assert f"Clients can write: {'no' if part == 'gateway' else 'yes'}" in done.stdout
-
-
-@pytest.mark.parametrize("part", PARTS)
-def test_detect_advises_the_runbook_of_the_part(scene: Scene, part: str) -> None:
+def test_status_names_the_part_and_detect_its_runbook(scene: Scene, part: str) -> None:
     file = scene.folder / "detected.json"
     asked = following.play("detect", detection_file=str(file), detection_within=60)
     with PARTS[part].missing(scene):
+        status, _took = run_within(AT_ONCE_SECONDS, scene, following.command(scene, following.play("status")))
         done, _took = run_within(AT_ONCE_SECONDS, scene, following.command(scene, asked))
+    assert re.search(PARTS[part].named, errors(status)), status.stdout[-3000:]
+    assert f"Clients can write: {'no' if part == 'gateway' else 'yes'}" in status.stdout
     assert done.returncode == 0, done.stdout[-3000:]
     detected = json.loads(file.read_text(encoding="utf-8"))
     assert detected["recognised"], done.stdout[-3000:]

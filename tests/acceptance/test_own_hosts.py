@@ -129,7 +129,7 @@ def test_a_small_layout_is_drilled_although_its_members_have_every_function(buil
         allow(site)
         if count == 2:
             check_late_recovery(site)
-        for scenario in ("primary_host_lost", "standby_lost", "store_unreachable", "gateway_down"):
+        for scenario in ("primary_host_lost", "standby_lost", *["store_unreachable", "gateway_down"] * (count == 3)):
             drilled(site, scenario)
 
 

@@ -85,11 +85,10 @@ def test_a_replaced_primary_that_boots_first_costs_no_row(fresh_lab: Lab, tmp_pa
     assert eventually(lambda: [lab.value(name, ROWS) for name in lab.members] == ["500"] * 3, seconds=60)
 
 
-@pytest.mark.parametrize("off", [(), ("repo-a", "store-b")], ids=["every host", "without the repositories"])
-def test_a_cold_start_needs_no_person(fresh_lab: Lab, off: tuple[str, ...]) -> None:
+def test_a_cold_start_needs_neither_a_person_nor_a_repository(fresh_lab: Lab) -> None:
     lab, primary, hosts = fresh_lab, fresh_lab.primary, fresh_lab.group("lab")
     switch(lab, "kill", *hosts)
-    switch(lab, "start", *(name for name in hosts if name not in off))
+    switch(lab, "start", *(name for name in hosts if name not in ("repo-a", "store-b")))
     assert eventually(lambda: in_recovery(lab, primary) == "f", seconds=120)
 
 

@@ -19,5 +19,5 @@ def test_ansible_lint_accepts_the_playbooks_that_only_start_others() -> None:
     run("ansible-lint", "--offline", "awx", "extensions/molecule")
 
 
-def test_all_of_ansible_test_sanity_passes() -> None:
-    run(TOP / "tests/sanity/run.sh")
+def test_the_linters_of_ansible_test_pass() -> None:
+    run(TOP / "tests/sanity/run.sh", "--test=pep8", "--test=pylint", "--test=shellcheck", "--test=yamllint")

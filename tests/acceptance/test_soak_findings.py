@@ -361,9 +361,8 @@ def test_rejoin_keeps_the_standbys_of_a_primary_that_runs_on_an_old_copy(fresh_l
     assert [lab.value(member, "SELECT count(*) FROM later") for member in lab.standbys] == ["500"] * 2
 
 
-@pytest.mark.parametrize("members", ["pg-a2 pg-b1", "pg-a1 pg-a2 pg-b1"])
-def test_the_advice_brings_several_crashed_members_back(fresh_lab: Lab, tmp_path: Path, members: str) -> None:
-    for member in members.split():
+def test_the_advice_brings_all_crashed_members_back(fresh_lab: Lab, tmp_path: Path) -> None:
+    for member in fresh_lab.members:
         Machines(fresh_lab).crash(member)
     follow_the_advice(fresh_lab, tmp_path)
 

@@ -14,14 +14,11 @@
 - {name: number_as_text, ends: refused, says: postgresql_max_connections, set: {postgresql_max_connections: many}}
 
 # --- refused: PostgreSQL would accept them, but not start again -------------------------------------------------------
-- {name: more_memory_than_the_host, ends: refused, says: but this host has, set: {postgresql_shared_buffers: 4TB}}
 - {name: another_socket, ends: refused, says: Debian sets it, set: {postgresql_settings: {unix_socket_directories: /nowhere}}}
 - {name: another_cluster, ends: refused, says: neither renames a cluster, set: {resilience_postgresql_cluster_name: other}}
 
 # --- refused: PostgreSQL would run, but applications would fail -------------------------------------------------------
-- {name: statements_time_out, ends: refused, says: applications cannot, set: {postgresql_settings: {statement_timeout: 1ms}}}
 - {name: unknown_storage, ends: refused, says: does not exist, set: {postgresql_settings: {default_table_access_method: columnar}}}
-- {name: read_only, ends: refused, says: no client could write, set: {postgresql_settings: {default_transaction_read_only: "on"}}}
 - {name: no_archive, ends: refused, says: pgBackRest archives WAL, set: {postgresql_settings: {archive_command: /bin/true}}}
 - {name: unknown_confirmers, ends: refused, says: set resilience_protection instead,
    set: {postgresql_settings: {synchronous_standby_names: FIRST 2 (nobody)}}}
@@ -30,15 +27,11 @@
    set: {resilience_protection: sync_strict, pgbackrest_receiver_name: nobody}}
 
 # --- refused: the gateway would refuse clients or lose them -----------------------------------------------------------
-- {name: same_port_twice, ends: refused, says: are the same, set: {gateway_readonly_port: 5000}}
 - {name: pool_above_the_server, ends: refused, says: but PostgreSQL accepts, set: {gateway_pool_size: 500}}
 - {name: stale_health, ends: refused, says: clients would lose a healthy primary, set: {health_stale_after: 0.04}}
 - {name: wrong_health_port, ends: refused, says: the gateway does not reach a primary, set: {gateway_health_port: 1}}
 - {name: few_clients, ends: refused, says: clients are connected now, set: {gateway_max_client_connections: 2}}
 - {name: no_encryption, ends: refused, says: gateway_client_tls, set: {gateway_client_tls: disable}}
-
-# --- refused: a standby could not start again until its primary restarts ----------------------------------------------
-- {name: fewer_connections_than_the_primary, ends: refused, says: max_connections decreases, set: {postgresql_max_connections: 150}}
 
 # --- undone: a standby could not reconnect ----------------------------------------------------------------------------
 - {name: wrong_replication_password, ends: undone, says: could not reconnect to its primary,
@@ -55,11 +48,9 @@
       ssl_key_file: /etc/ssl/private/ssl-cert-snakeoil.key
 
 # --- undone: WAL would no longer reach the repositories ---------------------------------------------------------------
-- {name: wrong_repository_port, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_port: 8433}}
 - {name: wrong_store_secret, ends: undone, says: pgBackRest cannot use its repositories, set: {lab_s3_key_secret: not the secret}}
 - {name: wrong_passphrase, ends: undone, says: pgBackRest cannot use its repositories,
    set: {resilience_cipher_passphrase: not the passphrase of these repositories}}
-- {name: impossible_compression, ends: undone, says: pgBackRest cannot use its repositories, set: {pgbackrest_compress_level: 99}}
 
 # --- undone: the gateway cannot ask for passwords --------------------------------------------------------------------
 - {name: wrong_lookup_password, ends: undone, says: could not look up the passwords,

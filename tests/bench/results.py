@@ -223,7 +223,7 @@ FIGURES = (
            "situations from bug reports that once failed, and now end rightly on a lab or on real servers",
            times(1, 0), "all cases in tests/bench/reported.py", least=True),
     Figure("missing_part_cells", "cells",
-           "seven operations, each with one of five other parts off or hanging: works, or refuses at once",
+           "five operations, and status with detect, each with one of five parts off or hanging: works, or refuses",
            times(1, 0), "all cells in tests/acceptance/test_missing_parts.py", least=True),
     Figure("switchover_obstacles_outage_seconds", "seconds",
            "switchover with an obstacle: longest time without a commit, over all obstacles", limit(10)),
