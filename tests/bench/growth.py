@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import os
 import tempfile
 import time
@@ -30,7 +31,9 @@ class Site:
     """A site with this many GB in one database."""
 
     def __init__(self, gigabytes: int) -> None:
-        self._gigabytes, self._site, self._stack = gigabytes, named("sized"), contextlib.ExitStack()
+        self._gigabytes, self._stack = gigabytes, contextlib.ExitStack()
+        # Real hosts compile Ansible's modules for each task.
+        self._site = dataclasses.replace(named("sized"), more={"lab_compile_once": False})
 
     def make(self, _bench: Bench) -> None:
         tarball = build(Path(self._stack.enter_context(tempfile.TemporaryDirectory())))
