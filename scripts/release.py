@@ -25,7 +25,7 @@ import yaml
 
 TOP = Path(__file__).resolve().parent.parent
 #: It supports other versions of ansible-core than we do, so it has a Python environment of its own.
-IMPORTER = "galaxy-importer==0.4.44"
+IMPORTER = "galaxy-importer==0.4.45"
 #: Without ansible-lint, which `make lint` runs: the importer stops it after three minutes, and then reports success.
 SETTINGS = "[galaxy-importer]\nrun_ansible_lint = False\ncheck_required_tags = True\nrequire_v1_or_greater = True\n"
 GITHUB = re.compile(r"(?:https://|ssh://git@|git@)github\.com[/:]([\w.-]+/[\w.-]+?)(?:\.git)?/?")
