@@ -17,9 +17,7 @@ description:
 positional: _input
 options:
   _input:
-    description:
-      - Directories that the service writes to, except those that systemd creates for its unit.
-      - The service cannot see home directories, unless one of these directories is inside a home directory.
+    description: Directories that the service writes to, except those that systemd creates for its unit.
     type: list
     elements: path
     required: true

@@ -114,7 +114,7 @@ def _paths(layout: Layout, host: Host) -> dict[str, list[str]]:
         ],
         "pgbackrest": [
             tls, *settings, "/etc/pgbackrest.conf", "/etc/pgbackrest/*", "/etc/pgbackrest/conf.d/*",
-            f"{OWN}/repository.json", f"{OWN}/replication*.pgpass", STATE,
+            f"{OWN}/repository.json", f"{OWN}/replication*.pgpass", STATE, "/etc/tmpfiles.d/resilience-pgbackrest.conf",
             f"{UNITS}/pgbackrest.service", f"{UNITS}/resilience-receivewal.service", f"{UNITS}/resilience-expire-*",
             own["pgbackrest_log_path"], own["pgbackrest_spool_path"], own["pgbackrest_repo1_path"],
             f"{own['pgbackrest_repo1_path']}/key-*", f"{STATE}/received-wal", *programs("restore_wal", "receive_wal"),

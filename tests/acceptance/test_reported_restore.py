@@ -179,3 +179,18 @@ def test_a_restore_needs_no_member_that_has_left_the_inventory(fresh_lab: Lab, t
         inventory.write_text(whole, encoding="utf-8")
     assert [lab.value(member, NOTES) for member in ("pg-a1", "pg-a2")] == ["early", "early"]
     assert any("nothing proves that it is fenced" in one.read_text() for one in tmp_path.rglob("*.json"))
+
+
+def test_scheduled_jobs_work_after_a_boot_and_with_data_in_home(fresh_lab: Lab) -> None:
+    """The saved lab has just booted, so no pgBackRest of this standby has taken a lock."""
+    lab = fresh_lab
+    assert lab.on("pg-b1").run("runuser -u nobody -- mkdir /tmp/pgbackrest").rc != 0
+    for member in lab.members:
+        lab.said(member, "install --directory --owner=postgres /home/space")
+    lab.sql(lab.primary, "CREATE TABLESPACE home LOCATION '/home/space'")
+    lab.sql(lab.primary, "CREATE TABLE spaced TABLESPACE home AS SELECT 1 AS id")
+    moved = "mv /var/lib/pgbackrest /home && ln -s /home/pgbackrest /var/lib"
+    lab.said("repo-a", f"systemctl stop pgbackrest && {moved} && systemctl start pgbackrest")
+    for job in ("backup@1-full", "verify@quick-1"):
+        ended = lab.on("repo-a").run(f"systemctl start resilience-{job}")
+        assert ended.rc == 0, lab.said("repo-a", f"journalctl --unit resilience-{job}")

@@ -17,17 +17,16 @@ CONFINING = re.compile(
     r"|(?:Private|Protect|RestrictA|RestrictN|RestrictR|RestrictS|SystemCall)\w+)=.*",
     re.MULTILINE,
 )
-#: Accessible to all users, so that only a sandbox can block it: a directory, a file in /home, and a setuid program.
+#: Accessible to all users, so that only a sandbox can block it: two directories, and a setuid program.
 OPEN = """
-install -d -m 0777 /etc/lab-sandbox
-install -D -m 0644 /etc/hostname /home/lab-sandbox/hostname
+install -d -m 0777 /etc/lab-sandbox /home/lab-sandbox
 install -D -m 4755 /usr/bin/grep /usr/local/lib/lab-sandbox/grep
 """
 CLOSE = "rm -rf /etc/lab-sandbox /home/lab-sandbox /usr/local/lib/lab-sandbox"
 #: Prints which attempts succeeded. If the last digit of CapEff is odd, the program has CAP_CHOWN.
 TRY = """
-touch /etc/lab-sandbox/written 2>/dev/null && echo writes
-cat /home/lab-sandbox/hostname >/dev/null 2>&1 && echo reads
+mktemp -p /etc/lab-sandbox >/dev/null 2>&1 && echo etc
+mktemp -p /home/lab-sandbox >/dev/null 2>&1 && echo home
 /usr/local/lib/lab-sandbox/grep -q 'CapEff.*[13579bdf]$' /proc/self/status && echo gains
 true
 """
@@ -41,9 +40,9 @@ ADOPTED = {
 #: What a service is for.
 NEEDED = {
     # It puts configuration files back, as their owners. Only a trial of a change installs it.
-    "resilience-configuration.service": {"writes", "gains"},
+    "resilience-configuration.service": {"etc", "gains"},
     # It has no sandbox: see the limits in SECURITY.md.
-    "resilience-keep-rows@.service": {"writes", "reads", "gains"},
+    "resilience-keep-rows@.service": {"etc", "home", "gains"},
 }
 
 
@@ -73,8 +72,8 @@ def can_confine(lab: Lab, host: str) -> bool:
 
 def test_the_sandbox_of_each_service_blocks_other_work(lab: Lab, host: tuple[str, list[str]]) -> None:
     name, units = host
-    assert possible(lab, name, ["User=nobody"]) == {"writes", "reads", "gains"}, "the trial itself does not work"
-    refused = {"writes", "reads", "gains"} if can_confine(lab, name) else {"gains"}
+    assert possible(lab, name, ["User=nobody"]) == {"etc", "home", "gains"}, "the trial itself does not work"
+    refused = {"etc", "home", "gains"} if can_confine(lab, name) else {"gains"}
     found = {}
     for unit in units:
         settings = CONFINING.findall(lab.said(name, "systemctl cat %s", unit))

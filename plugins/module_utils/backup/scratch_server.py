@@ -109,7 +109,7 @@ SELECT format('ALTER DATABASE %I ALLOW_CONNECTIONS true', datname) FROM pg_datab
 \gexec
 """
 TABLES = "SELECT count(*) FROM pg_class WHERE relkind = 'r' AND relpersistence = 'p' AND oid >= 16384"
-NEW_TABLESPACE = "a tablespace is newer than the backup, so the copy needs a later backup"
+NEW_TABLESPACE = "a tablespace is newer than the backup, so the copy needs a later backup and a later target"
 
 
 class RecoveryDied(UnknownError):

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import typing as t
-from pathlib import PurePosixPath
 
 #: MemoryDenyWriteExecute is missing, because PostgreSQL's JIT compiler and Python's ctypes need memory that is both
 #: writable and executable.
@@ -15,7 +14,8 @@ SETTINGS = {
     "LockPersonality": "true",
     "NoNewPrivileges": "true",
     "ProtectControlGroups": "true",
-    "ProtectHome": "true",
+    # Not hidden: a repository, a tablespace or pg_wal may be in /home, also behind a link.
+    "ProtectHome": "read-only",
     "ProtectKernelLogs": "true",
     "ProtectKernelModules": "true",
     "ProtectKernelTunables": "true",
@@ -31,15 +31,11 @@ SETTINGS = {
     # service with a filter and a user, and fails with 217/USER in a container. If capset fails, setpriv fails, too.
     "SystemCallFilter": "~@clock @cpu-emulation @debug @module @mount @obsolete @raw-io @reboot @swap capset:0",
 }
-#: The directories that ProtectHome hides.
-HOMES = ("/home", "/root", "/run/user")
 
 
 def lines(writes: t.Sequence[str], changed: t.Mapping[str, str] | None = None) -> list[str]:
     """The settings for a service that writes only to these directories."""
     settings = {**SETTINGS, **(changed or {})}
-    if any(PurePosixPath(path).is_relative_to(home) for path in writes for home in HOMES):
-        settings["ProtectHome"] = "false"
     if writes:
         # "-" ignores a missing directory. The program reports it, while systemd would only say 226/NAMESPACE.
         settings["ReadWritePaths"] = " ".join(f"-{path}" for path in dict.fromkeys(writes))

@@ -109,9 +109,9 @@ def put_plain(client: Client, repo: int, path: str, text: str) -> None:
         argv = ["bash", "-c", CURL, "put", *_upload(known, str(place), text.encode())]
         client.run(argv, timeout=client.timeout, user=client.user, env={"S3_LOGIN": login}, stdin=text)
     else:
-        # Never create the repository's own directory: its disk may not be mounted.
-        if not Path(known["path"]).is_dir():
-            raise UnknownError(f"the directory {known['path']} of repository {repo} is missing. Is its disk mounted?")
+        # Never write to an empty mount point: the disk would later hide the file.
+        if not (backups := Path(known["path"], "backup")).is_dir():
+            raise UnknownError(f"the directory {backups} of repository {repo} is missing. Is its disk mounted?")
         owned_files.make_directory(place.parent, client.user, mode=0o750)
         owned_files.write(place, text, mode=0o640, user=client.user)
 

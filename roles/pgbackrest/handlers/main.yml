@@ -1,4 +1,9 @@
 ---
+- name: Create pgBackRest's directory of locks
+  ansible.builtin.command:
+    argv: [systemd-tmpfiles, --create, "{{ __pgbackrest_locks }}"]
+  changed_when: true
+
 - name: Restart the pgBackRest server
   fraiseql.resilience.units:
     names: [pgbackrest.service]

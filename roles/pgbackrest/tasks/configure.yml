@@ -24,6 +24,14 @@
   fraiseql.resilience.files:
     files: "{{ __pgbackrest_directories }}"
 
+# pgBackRest creates this directory at its first use. If another user is quicker, neither archiving nor a backup works.
+- name: configure | Reserve pgBackRest's directory of locks at each boot
+  fraiseql.resilience.files:
+    files:
+      - dest: "{{ __pgbackrest_locks }}"
+        content: "d /tmp/pgbackrest 0770 {{ pgbackrest_user }} {{ pgbackrest_user }} -\n"
+  notify: Create pgBackRest's directory of locks
+
 - name: configure | Write pgBackRest's configuration
   fraiseql.resilience.files:
     files:

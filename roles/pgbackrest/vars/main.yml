@@ -10,6 +10,7 @@ __pgbackrest_stores: >-
           | zip(pgbackrest_repositories | map('fraiseql.resilience.store_options'))) }}
 __pgbackrest_receives: "{{ inventory_hostname in resilience_layout.receivers | map(attribute='host') }}"
 __pgbackrest_library: /usr/local/lib/fraiseql-resilience
+__pgbackrest_locks: /etc/tmpfiles.d/resilience-pgbackrest.conf
 __pgbackrest_received: /var/lib/fraiseql-resilience/received-wal
 __pgbackrest_version: >-
   {{ __pgbackrest_answer.stdout | default('') | regex_search('[0-9]+([.][0-9]+)+') | default('0', true) }}

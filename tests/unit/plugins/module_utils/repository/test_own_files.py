@@ -78,9 +78,10 @@ def test_plain_text_goes_to_the_bucket_without_a_secret_in_arguments(tmp_path: P
 def test_plain_text_is_not_written_while_the_disk_is_not_mounted(tmp_path: Path) -> None:
     repository, local = tmp_path / "repository", client(tmp_path)
     (tmp_path / "conf").write_text(f"[global]\nrepo1-path={repository}\n")
+    repository.mkdir()
     with pytest.raises(UnknownError, match="Is its disk mounted"):
         own_files.put_plain(local, 1, "catalogue", "text")
-    assert not repository.exists()
-    repository.mkdir()
+    assert not list(repository.iterdir())
+    (repository / "backup").mkdir()
     own_files.put_plain(local, 1, "catalogue", "text")
     assert (repository / "catalogue").read_text() == "text"
