@@ -17,7 +17,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.formats i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.health import baseline_rules
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.journal import Journal
 
-FOLDER = records.ROOT / "latencies"
+FOLDER = Path("/var/lib/fraiseql-resilience-latencies")
 BASELINE = "baseline.json"
 #: The longest time that one line covers, in seconds. A baseline leaves out whole lines that overlap an incident.
 LONGEST = 600.0

@@ -16,7 +16,7 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.availabi
 )
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe.journal import Journal
 
-FOLDER = records.ROOT / "availability"
+FOLDER = Path("/var/lib/fraiseql-resilience-availability")
 #: The longest time that one line covers, in seconds.
 LONGEST = 3600.0
 
