@@ -78,6 +78,7 @@ def _of_prometheus(package: str, *names: str) -> tuple[Place, ...]:
 
 OF_PGBACKREST: t.Final = (
     *_read_at_start(PGBACKREST, f"{UNITS}/{PGBACKREST}"),
+    Place("/etc/tmpfiles.d/resilience-pgbackrest.conf"),
     Place(
         "/etc/pgbackrest.conf",
         (Step(("systemctl", "--no-block", "reload-or-restart", PGBACKREST), enabled=PGBACKREST),),

@@ -25,6 +25,7 @@ PATHS = {
     "{{ __postgresql_guard }}": "/etc/systemd/system/postgresql@17-main.service.d/resilience.conf",
     "{{ resilience_patroni_unit }}": "patroni.service",
     "{{ __pgbackrest_library }}": rules.PROGRAMS,
+    "{{ __pgbackrest_locks }}": "/etc/tmpfiles.d/resilience-pgbackrest.conf",
     "{{ __health_program }}": f"{rules.PROGRAMS}/health_agent",
 }
 #: Files that the playbook configure does not write.
