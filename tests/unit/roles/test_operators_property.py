@@ -58,6 +58,7 @@ NAMED = {
     "{{ backup_metrics_directory }}": "created if it is missing",
     "{{ backup_metrics_directory }}/resilience_backup.prom": "a file with the collection's name",
     "{{ __backup_settings.pgpass }}": "in the collection's directory",
+    "{{ __pgbackrest_locks }}": "a file with the collection's name",
     "{{ __backup_state }}/backups": "in the collection's directory",
     "{{ __backup_state }}/backups/{{ resilience_stanza }}": "in the collection's directory",
     "{{ __backup_library }}/backup": "in the collection's directory",
