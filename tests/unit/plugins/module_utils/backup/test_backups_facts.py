@@ -67,6 +67,7 @@ def test_a_copy_with_other_content_is_refused(tmp_path: Path) -> None:
     def run(argv: t.Sequence[str], **_more: t.Any) -> Completed:
         return Completed(tuple(argv), 0, "another", "", 0.1)
 
+    (tmp_path / "backup").mkdir()
     (tmp_path / "conf").write_text(f"[global]\nrepo2-path={tmp_path}\n")
     with pytest.raises(UnknownError, match="stored a damaged copy of the catalogue"):
         backups_facts.put_copy(Client(run, "lab", user=None, options=(f"--config={tmp_path}/conf",)), 2, "content")
