@@ -175,8 +175,9 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.command i
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.errors import InputError, ResilienceError
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict import Verdict
 
-#: Seconds between two readings while waiting for a healthy cluster.
-INTERVAL = 0.5
+#: Seconds between the first readings of a wait, and between later ones. Each reading connects to SSH without a login.
+#: Since version 9.8, sshd blocks an address that keeps doing so more than once a second.
+FIRST_PAUSES, LATER_PAUSE = (0.5,) * 8, 1.0
 WAITS = ("healthy_within", "primary_within", "silent_within")
 
 
@@ -215,7 +216,7 @@ def awaited(result: dict[str, t.Any]) -> list[str]:
 def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
     facts = left_over(read_descriptor(params["descriptor"]), params["without"])
     deadlines = {option: Deadline(params[option]) for option in WAITS}
-    timeout = params["timeout"]
+    timeout, pauses = params["timeout"], iter(FIRST_PAUSES)
     with Wait(max(params[option] for option in WAITS)) as wait:
         while True:
             members, engine = state_facts.read(facts, timeout, run)
@@ -225,7 +226,7 @@ def act(params: dict[str, t.Any]) -> dict[str, t.Any]:
                 return {**result, **recorded_commits()}
             wait.tell("; ".join(hazard["detail"] for hazard in result["hazards"]))
             timeout = min(longer(timeout, members), max(timeout, left))
-            time.sleep(min(INTERVAL, left))
+            time.sleep(min(next(pauses, LATER_PAUSE), left))
 
 
 def main() -> None:

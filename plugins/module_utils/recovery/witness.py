@@ -38,7 +38,7 @@ MOST_CLIENTS = 200
 class Line(threading.Thread):
     """A lasting connection to the witness of another host.
 
-    :param ports: that of the witness first. If it does not answer, all are tried.
+    :param ports: that of the witness first. All are tried while that one neither accepts nor refuses.
     """
 
     def __init__(self, address: str, ports: t.Sequence[int]) -> None:
@@ -59,9 +59,11 @@ class Line(threading.Thread):
     def run(self) -> None:
         while True:
             waited = ATTEMPT_SECONDS if self._connection and not self.silent_seconds else 0
+            # Each connection to another port starts a process of sshd or PostgreSQL, and a refusal comes at once.
+            ports = self._ports[:1] if self.silent_seconds == 0 else self._ports
             if self._answers(waited):
                 self.silent_seconds = 0.0
-            elif not is_silent(self._address, self._ports, ATTEMPT_SECONDS):
+            elif not is_silent(self._address, ports, ATTEMPT_SECONDS):
                 self.silent_seconds = 0.0
                 self._connect()
             elif self._acknowledges():

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import typing as t
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 
@@ -114,3 +115,15 @@ def test_no_failover_is_advised_while_a_standby_hears_from_the_primary(hears: bo
     result = seen([Member("pg-a1", "a", Standing.UNSEEN), STANDBY._replace(hears_primary=hears)])
     assert result["hazards"][0]["playbook"] == playbook
     assert ("silent_within" in cluster_info.awaited(result)) is hears
+
+
+def test_a_long_wait_does_not_make_sshd_block_the_observer(monkeypatch: pytest.MonkeyPatch) -> None:
+    """By default, each connection without a login costs a second, and sshd blocks an address that owes 15."""
+    readings, pauses = iter([[PRIMARY, STANDBY._replace(receiving_from=None)]] * 100 + [[PRIMARY, STANDBY]]), []
+    monkeypatch.setattr(cluster_info, "read_descriptor", lambda _path: {"cluster": "orders", "members": []})
+    monkeypatch.setattr(state_facts, "read", lambda *_given: (next(readings), None))
+    monkeypatch.setattr(cluster_info, "time", SimpleNamespace(sleep=pauses.append))
+    waits = dict.fromkeys(cluster_info.WAITS, 600)
+    found = cluster_info.act({**waits, "descriptor": "", "timeout": 1, "without": [], "tolerated": [], "counted": []})
+    assert (found["verdict"], len(pauses)) == ("passed", 100)
+    assert len(pauses) - sum(pauses) < 15
