@@ -177,7 +177,8 @@ from ansible_collections.fraiseql.resilience.plugins.module_utils.core.verdict i
 
 #: Seconds between the first readings of a wait, and between later ones. Each reading connects to SSH without a login.
 #: Since version 9.8, sshd blocks an address that keeps doing so more than once a second.
-FIRST_PAUSES, LATER_PAUSE = (0.5,) * 8, 1.0
+FIRST_PAUSES = (0.5,) * 8
+LATER_PAUSE = 1.0
 WAITS = ("healthy_within", "primary_within", "silent_within")
 
 
