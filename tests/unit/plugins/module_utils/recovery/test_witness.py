@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import contextlib
+import select
 import socket
 import threading
-import time
 import typing as t
-from types import SimpleNamespace
+from unittest import mock
 
 import local_port
 import pytest
@@ -78,28 +78,6 @@ def test_only_a_proper_answer_counts(answer: dict[str, t.Any], counts: bool) -> 
         assert eventually(lambda: witness.ask(HERE, port, 5) == (answer if counts else None))
 
 
-class Pauses:
-    """Ends a line at its fifth pause. It pauses whenever the host has answered."""
-
-    def __init__(self) -> None:
-        self.count = 0
-
-    def __call__(self, _seconds: float) -> None:
-        self.count += 1
-        if self.count == 5:
-            raise SystemExit
-
-
-def waiting_connections(listening: socket.socket) -> int:
-    listening.setblocking(False)
-    count = 0
-    with contextlib.suppress(BlockingIOError):
-        while True:
-            listening.accept()[0].close()
-            count += 1
-    return count
-
-
 @pytest.mark.parametrize(("its_port", "tried"), [("refuses", False), ("only accepts", False), ("drops", True)])
 def test_ssh_and_postgresql_are_tried_only_if_the_port_of_the_witness_is_silent(
     monkeypatch: pytest.MonkeyPatch, its_port: str, tried: bool
@@ -111,8 +89,10 @@ def test_ssh_and_postgresql_are_tried_only_if_the_port_of_the_witness_is_silent(
         ports = {"refuses": refusing, "only accepts": frozen.getsockname()[1], "drops": dropping.getsockname()[1]}
         line = witness.Line(HERE, [ports[its_port], ssh.getsockname()[1]])
         line.silent_seconds = 0.0
-        monkeypatch.setattr(witness, "time", SimpleNamespace(monotonic=time.monotonic, sleep=Pauses()))
+        four_real_attempts = [mock.DEFAULT] * 4 + [SystemExit]
+        monkeypatch.setattr(witness, "is_silent", mock.Mock(wraps=witness.is_silent, side_effect=four_real_attempts))
         with pytest.raises(SystemExit):
             line.run()
         line._close()
-        assert (waiting_connections(ssh) > 0, line.silent_seconds) == (tried, 0)
+        was_tried = bool(select.select([ssh], [], [], 0)[0])
+    assert (was_tried, line.silent_seconds) == (tried, 0)
