@@ -12,24 +12,14 @@
   hosts: "resilience_observer_{{ resilience_cluster }}"
   gather_facts: false
   tasks:
+    # The health agent runs some of its checks only every 15 or 30 seconds. A problem that stays does not stop the drill, because an
+    # emergency can also begin with one. An observer that cannot read the cluster's state does stop it.
     - name: Wait until the cluster has recovered from earlier drills
-      block:
-        # The health agent runs some of its checks only every 15 or 30 seconds.
-        - name: Wait until no runbook matches the cluster's state
-          fraiseql.resilience.detection_info:
-          register: before_fault
-          # If no observer could read the state, a later task says why.
-          until: before_fault is failed or before_fault.ranked | length == 0
-          retries: 20
-          delay: 2
-      rescue:
-        # A problem that stays does not stop the drill, because an emergency can also begin with one. But at least one observer must see
-        # the cluster.
-        - name: Check that an observer could read the cluster's state
-          ansible.builtin.assert:
-            that: before_fault.ranked is defined
-            fail_msg: "{{ before_fault.msg }} No fault was injected."
-            success_msg: "Likely runbooks before the fault: {{ before_fault.ranked | default([]) | map(attribute='runbook') | join(', ') }}."
+      fraiseql.resilience.detection_info:
+      register: before_fault
+      until: before_fault is failed or before_fault.ranked | length == 0 or before_fault.attempts == 20
+      retries: 20
+      delay: 2
 
 - name: Inject the fault of the drill
   ansible.builtin.import_playbook: "../../runbooks/{{ resilience_scenario }}/inject.yml"

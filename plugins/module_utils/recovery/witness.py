@@ -38,7 +38,8 @@ MOST_CLIENTS = 200
 class Line(threading.Thread):
     """A lasting connection to the witness of another host.
 
-    :param ports: that of the witness first. All are tried while that one neither accepts nor refuses.
+    :param ports: that of the witness first. All are tried before the host's first answer, and while that one neither
+        accepts nor refuses.
     """
 
     def __init__(self, address: str, ports: t.Sequence[int]) -> None:
