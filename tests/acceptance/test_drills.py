@@ -46,7 +46,8 @@ def test_a_drill_by_hand_proves_a_recovery_while_its_fault_lasts(bench: Bench, s
     assert "recovered_while_the_fault_lasted" in [check["name"] for check in bench.report(scenario)[0]["checks"]]
 
 
-def test_an_incident_escalates_and_its_review_tells_what_was_done(bench: Bench) -> None:
-    # In the other region, the primary has no synchronous standby, so its crash can lose rows.
-    with staged(bench.lab, bench.folder, at_home=True):
-        bench.play("drill", scenario="incident")
+def test_an_incident_escalates_and_its_review_tells_what_was_done() -> None:
+    """The lab is new, because the drill needs a cluster without a recent alert."""
+    series = Series(FOLDER / "disasters", own_lab("disasters", 40, lab_monitoring=True))
+    with series.on_new_lab():
+        assert series.run("incident") == {"incident": "passed"}

@@ -4,6 +4,7 @@
 # the right runbook. The second person follows it and closes the incident. The review agrees with what the drill did.
 #
 # The lab needs monitoring: make drill SCENARIO=incident LAB="-e lab_monitoring=true"
+# Run it 15 minutes or more after another fault. Before that, Alertmanager can page late, and the review can begin at the earlier fault.
 - name: Check the cluster and start the drill's probe clients
   ansible.builtin.import_playbook: begin.yml
   vars:
