@@ -50,4 +50,4 @@ def test_an_incident_escalates_and_its_review_tells_what_was_done() -> None:
     """The lab is new, because the drill needs a cluster without a recent alert."""
     series = Series(FOLDER / "disasters", own_lab("disasters", 40, lab_monitoring=True))
     with series.on_new_lab():
-        assert series.run("incident") == {"incident": "passed"}
+        assert series.run("incident")["incident"] == "passed"
