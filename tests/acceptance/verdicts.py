@@ -22,7 +22,7 @@ from labs import TOP
 #: The file with the verdicts of `make acceptance`.
 PLACE = "records/acceptance.json"
 SCHEMA = "fraiseql.resilience/acceptance/1"
-#: Characters of a failure's report that are shown at once.
+#: Characters of a failure's report, and of each stream of its output, that are shown at once.
 EXPLAINED = 6000
 Row = dict[str, t.Any]
 
@@ -39,7 +39,8 @@ class Verdicts:
         self.reports.setdefault(report.nodeid, []).append(report)
         if report.failed:
             # pytest explains failures only at its end, which is hours later, or never if the run is stopped.
-            print(f"\n{report.longreprtext[-EXPLAINED:]}", file=sys.__stderr__, flush=True)
+            for text in (report.capstdout, report.capstderr, report.longreprtext):
+                print(f"\n{text[-EXPLAINED:]}", file=sys.__stderr__, flush=True)
         # A test that has killed its worker is in no known phase.
         if report.when not in ("setup", "call"):
             self.tested = self.tested if self.tested == self.product() else None

@@ -51,6 +51,14 @@ def test_verdict(tmp_path: Path, outcomes: tuple[str, ...], verdict: str) -> Non
     assert (row["test"], row["verdict"], row["seconds"], row["commit"]) == (DRILL, verdict, 90, "1a2b3c4")
 
 
+def test_the_output_of_a_failed_test_is_shown_at_once(tmp_path: Path, capfd: pytest.CaptureFixture[str]) -> None:
+    output = [("Captured stdout call", "the check that failed"), ("Captured stderr call", "the error of make")]
+    report = pytest.TestReport(DRILL, ("", 0, ""), {}, "failed", "exit status 2", "call", sections=output)
+    verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", lambda: "hash").pytest_runtest_logreport(report)
+    shown = capfd.readouterr().err
+    assert all(text in shown for text in ("the check that failed", "the error of make", "exit status 2"))
+
+
 def test_followed_advice_is_recorded(tmp_path: Path) -> None:
     plugin = verdicts.Verdicts(tmp_path / "verdicts.json", "1a2b3c4", lambda: "hash")
     ended(plugin, DRILL, "passed", "passed", "passed", advice="restore.yml:1\nrejoin.yml:2")
