@@ -59,7 +59,7 @@ def main() -> int:
         if "soak" in given.parts:
             soak(tests)
         if "figures" in given.parts:
-            measure(read(tests).unmeasured)
+            measure(read(tests).untimed)
     finally:
         now = published(tests)
     print(f"{len(now.unproven)} tests have no pass, and the soak has {now.soak_steps} steps in a row.")

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import collections
 import typing as t
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 import verdicts
@@ -89,6 +89,13 @@ class Standing:
             for name, figures in (SHOWN | ALONE).items()
             if not all(figure in rows and (name in ALONE or rows[figure]["reference"]) for figure in figures)
         ]
+
+    @property
+    def untimed(self) -> list[str]:
+        """The measurements that `make proof` has not made itself. Without their time, the proof has no duration."""
+        runs = self.own(self.runs)
+        timed = [row for row in self.own(self.figures) if any(is_during(run, row["measured_at"]) for run in runs)]
+        return replace(self, figures=timed).unmeasured
 
     @property
     def is_complete(self) -> bool:

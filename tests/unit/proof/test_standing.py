@@ -96,3 +96,9 @@ def test_stopped_and_failed_runs_of_this_product_count_as_time() -> None:
 )
 def test_a_proof_with_a_result_of_another_command_has_no_duration(change: dict[str, t.Any]) -> None:
     assert replace(TIMED, **change).hours is None
+
+
+def test_what_another_command_has_measured_is_measured_again() -> None:
+    before = {"measured_at": "2027-01-05T11:59:00Z"}
+    now = replace(TIMED, figures=[row | before if row["id"] == standing.PICTURED else row for row in TIMED.figures])
+    assert (TIMED.untimed, now.untimed) == ([], ["first_drill"])
