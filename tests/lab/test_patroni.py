@@ -77,7 +77,9 @@ def test_etcd_starts_again_after_any_exit(lab: Lab) -> None:
     before = lab.said(host, ask)
     lab.said(host, "kill -TERM %s", before)
     assert eventually(lambda: lab.said(host, ask) not in ("0", before), seconds=100)
-    assert eventually(lambda: asked(lab, OWN, f"https://{host}:2379/health")[1] == "200", seconds=100)
+    # The new process does not listen at once.
+    health = f"https://{host}:2379/health"
+    assert eventually(lambda: lab.on(host).run(f"{ASK} {OWN} --fail %s", health).rc == 0, seconds=100)
 
 
 def test_the_status_fails_while_one_etcd_host_is_down(lab: Lab, tmp_path: Path) -> None:
