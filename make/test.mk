@@ -18,7 +18,7 @@ PARTS = $(LAB_TESTS) lint slow small sanity unit
 test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and the molecule scenarios of SCENARIOS
 	$(MAKE) --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target) $(PARTS)
 
-test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, which need no lab (about 10 minutes)
+test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, which need no lab
 
 # mypy imports this checkout as ansible_collections.fraiseql.resilience. The target lint creates this link itself: with a separate
 # target for it, `make test` would start the lab tests before the linters.
