@@ -17,6 +17,7 @@ import sys
 import time
 import typing as t
 from datetime import UTC, datetime
+from pathlib import PurePath
 
 import record
 import results
@@ -35,6 +36,11 @@ WITH_PATRONI = ("fast_failover", "patroni_switchover")
 BEFORE_PEER = ("switchover", "host_lost")
 #: These only count what the tests and the soak have recorded.
 COUNTS = "advice bad_changes adoption small_sites own_hosts kills soak"
+#: Their clients must get each answer within seconds. Beside a second lab on two cores, commits have waited for 4.6 s.
+ONE_AT_A_TIME = (
+    "test_chaos.py", "test_drills.py", "test_newer_versions.py",
+    "test_own_hosts.py", "test_scenarios.py", "test_small_layouts.py",
+)  # fmt: skip
 
 Command = t.Sequence[str]
 
@@ -54,8 +60,9 @@ def main() -> int:
     if given.again:
         forget(read(tests))
     try:
-        if "tests" in given.parts and read(tests).unproven:
-            make("tests", ["acceptance", "UNPROVEN=1", f"ONLY={given.only}"])
+        if "tests" in given.parts:
+            for command in acceptance(set(collected(given.only)) & set(read(tests).unproven), given.only):
+                make("tests", command)
         if "soak" in given.parts:
             soak(tests)
         if "figures" in given.parts:
@@ -68,21 +75,24 @@ def main() -> int:
     return 0 if now.is_complete else 1
 
 
-def collected() -> list[str]:
-    """The names of all acceptance tests."""
-    command = [
-        sys.executable,
-        "-m",
-        "pytest",
-        "--collect-only",
-        "-q",
-        "-m",
-        "acceptance",
-        "tests/acceptance",
-        "tests/unit",
-    ]
-    said = subprocess.run(command, cwd=TOP, check=True, stdout=subprocess.PIPE, text=True).stdout
-    return [line for line in said.splitlines() if line.startswith("tests/") and "::" in line]
+def collected(only: str = "") -> list[str]:
+    """The names of the acceptance tests that ``only`` selects, as ``pytest -k`` does."""
+    selection = ["-m", "acceptance", "-k", only, "tests/acceptance", "tests/unit"]
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-q", *selection]
+    found = subprocess.run(command, cwd=TOP, check=False, stdout=subprocess.PIPE, text=True)
+    if found.returncode:
+        sys.exit(f"{found.stdout}pytest has selected no tests. Next: check ONLY, and the output above")
+    return [line for line in found.stdout.splitlines() if line.startswith("tests/") and "::" in line]
+
+
+def acceptance(tests: t.Iterable[str], only: str) -> t.Iterator[Command]:
+    """The commands that run these tests, which ``only`` selects: first those of ``ONE_AT_A_TIME``, then the others."""
+    files = {PurePath(test.partition("::")[0]).name for test in tests}
+    wanted, heavy = f"({only}) and " if only else "", " or ".join(ONE_AT_A_TIME)
+    if files.intersection(ONE_AT_A_TIME):
+        yield ["acceptance", "UNPROVEN=1", "JOBS=1", f"ONLY={wanted}({heavy})"]
+    if files.difference(ONE_AT_A_TIME):
+        yield ["acceptance", "UNPROVEN=1", f"ONLY={wanted}not ({heavy})"]
 
 
 def read(tests: t.Sequence[str]) -> Standing:

@@ -5,6 +5,9 @@
 
 from __future__ import annotations
 
+import re
+import subprocess
+import sys
 from pathlib import Path
 
 import proof
@@ -48,3 +51,25 @@ def test_a_measurement_never_gets_the_lab_of_another_engine_or_of_a_failure(
     monkeypatch.setattr(proof, "make", make)
     proof.measure(missing.split())
     assert done == expected.split()
+
+
+@pytest.mark.parametrize(
+    ("files", "only", "alone", "side_by_side"),
+    [
+        ("test_drills test_plans", "", ["test_drills"], ["test_plans"]),
+        ("test_drills test_plans test_chaos test_site", "drills or plans", ["test_drills"], ["test_plans"]),
+        ("test_plans", "", None, ["test_plans"]),
+        ("test_chaos", "", ["test_chaos"], None),
+    ],
+)
+def test_a_drill_never_runs_beside_a_second_lab_and_each_selected_test_runs_once(
+    tmp_path: Path, files: str, only: str, alone: list[str] | None, side_by_side: list[str] | None
+) -> None:
+    for name in files.split():
+        (tmp_path / f"{name}.py").write_text("def test_it(): ...\n")
+    selected = {}
+    for command in proof.acceptance([f"tests/acceptance/{name}.py::test_it" for name in files.split()], only):
+        collect = [sys.executable, "-m", "pytest", "--collect-only", "-q", "-k", command[-1].removeprefix("ONLY=")]
+        said = subprocess.run(collect, cwd=tmp_path, check=True, capture_output=True, text=True).stdout
+        selected["JOBS=1" in command] = re.findall(r"(\w+)\.py::", said)
+    assert (selected.get(True), selected.get(False)) == (alone, side_by_side)
