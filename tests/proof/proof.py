@@ -36,7 +36,7 @@ WITH_PATRONI = ("fast_failover", "patroni_switchover")
 BEFORE_PEER = ("switchover", "host_lost")
 #: These only count what the tests and the soak have recorded.
 COUNTS = "advice bad_changes adoption small_sites own_hosts kills soak"
-#: Their clients must get each answer within seconds. Beside a second lab on two cores, commits have waited for 4.6 s.
+#: Their clients must get each answer within seconds. A second lab on two cores takes too much of the time.
 ONE_AT_A_TIME = (
     "test_chaos.py", "test_drills.py", "test_newer_versions.py",
     "test_own_hosts.py", "test_scenarios.py", "test_small_layouts.py",
