@@ -2,7 +2,7 @@
 
 IN_VENV := PATH="$(CURDIR)/.venv/bin:$$PATH"
 WITH_HELPERS := $(IN_VENV) PYTHONPATH="$(CURDIR)/tests/lab:$(CURDIR)/tests/acceptance:$(CURDIR)/tests/soak:$(CURDIR)/scripts"
-# `make acceptance` runs the scenarios bookworm and patroni.
+# The molecule scenarios of `make lab-test`. `make acceptance` runs all three: default, bookworm and patroni.
 SCENARIOS ?= default
 SHELL_SCRIPTS = $(shell git ls-files --cached --others --exclude-standard \
   | xargs -r awk 'FNR == 1 && /^.!(\/usr\/bin\/env bash|\/bin\/(ba)?sh)$$/ { print FILENAME } { nextfile }')
@@ -10,12 +10,12 @@ SHELL_SCRIPTS = $(shell git ls-files --cached --others --exclude-standard \
 LAB_TESTS = $(SCENARIOS:%=lab-test-%)
 # Number of parts of `make test` that run at the same time. With JOBS=1, their output appears at once, not when a part ends.
 JOBS ?= 2
-# This order uses two cores evenly, and shows a lint error within minutes.
-PARTS = $(LAB_TESTS) lint slow small sanity unit
+# A lab uses much of a core even while it waits. So it starts first, beside the parts that need only one core.
+PARTS = drill-test lint sanity slow unit
 
-.PHONY: test test-fast lint unit slow small sanity docs lab-test acceptance $(LAB_TESTS)
+.PHONY: test test-fast lint unit slow sanity docs drill-test lab-test acceptance $(LAB_TESTS)
 
-test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and the molecule scenarios of SCENARIOS
+test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and three drills in a lab
 	$(MAKE) --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target) $(PARTS)
 
 test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, which need no lab
@@ -43,7 +43,7 @@ lint: setup ## Run all linters, and check that generated pages match their sourc
 	scripts/lint_collection.sh
 
 unit: setup ## Run the unit tests
-	$(IN_VENV) pytest -m 'not slow and not acceptance' --numprocesses 2
+	$(IN_VENV) pytest -m 'not slow and not acceptance' --numprocesses 2 --dist worksteal
 
 # Debian packages of servers and programs that tests run on this machine.
 SERVERS := curl etcd-client etcd-server haproxy libfaketime patroni pgbackrest pgbouncer postgresql python3-httptools \
@@ -53,9 +53,6 @@ MONITORING := chromium prometheus-blackbox-exporter prometheus-node-exporter pro
 slow: setup ## Run the tests that create PostgreSQL servers and pgBackRest repositories on this machine
 	scripts/debian_packages.sh $(SERVERS)
 	$(IN_VENV) pytest -m 'slow and not acceptance' --numprocesses 2 --dist loadfile --no-loadscope-reorder
-
-small: setup ## Follow the quick start on one host with Debian 12, then restore onto an empty host
-	$(IN_VENV) pytest -m acceptance tests/acceptance/test_small_layouts.py::test_one_host_is_green_and_comes_back_on_an_empty_host
 
 # Sanity tests to skip, because `make lint` checks the same files with ruff, yamllint and shellcheck. `make acceptance` runs them.
 REPEATED := pep8 pylint shellcheck yamllint
@@ -69,21 +66,27 @@ docs: setup ## Write docs/reference, docs/benchmarks.md and the READMEs' tables 
 	$(IN_VENV) python scripts/awx_project.py
 	$(IN_VENV) python scripts/docs_site.py
 
+# `make drill` creates these two labs. The environment keeps them apart from your own lab, and from the time of day.
+MANUAL_LAB := RESILIENCE_LAB=$(CURDIR)/build/drill-test/lab RESILIENCE_EVIDENCE=$(CURDIR)/build/drill-test/evidence ENGINE=manual \
+  LAB="-e lab_name=drill-test -e lab_subnet=198.19.12.0/22 -e lab_compile_once=true -e @extensions/molecule/vars/timers.yml"
+PATRONI_LAB := RESILIENCE_LAB=$(CURDIR)/build/molecule/patroni RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/patroni \
+  LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true -e lab_sandbox=true"
+DRILLED := planned_switchover primary_host_lost data_loss
+
+drill-test: setup ## Run `make drill` in a new lab, then test its cluster and its evidence from outside
+	$(MANUAL_LAB) $(MAKE) lab-down
+	$(MANUAL_LAB) $(MAKE) drill
+	$(MANUAL_LAB) $(IN_VENV) RESILIENCE_SCENARIOS="$(DRILLED)" pytest tests/lab tests/evidence --durations 5
+	$(MANUAL_LAB) $(MAKE) lab-down
+
 lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates a lab, runs the playbook site and drills, and tests the cluster
 
-# README.md's command creates these labs. The environment keeps them apart from your own lab, and from the time of day.
-DRILLED := lab-test-default lab-test-patroni
-README_LAB = RESILIENCE_LAB=$(CURDIR)/build/molecule/$* RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/$* $(LAB_OF_$*)
-LAB_OF_default := ENGINE=manual LAB="-e lab_name=molecule-default -e lab_subnet=198.19.224.0/20 -e lab_compile_once=true \
-  -e @extensions/molecule/vars/timers.yml -e @extensions/molecule/vars/in_use.yml"
-LAB_OF_patroni := LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true -e lab_sandbox=true"
+lab-test-patroni: setup
+	$(PATRONI_LAB) $(MAKE) lab-down
+	$(PATRONI_LAB) $(MAKE) drill
+	$(IN_VENV) RESILIENCE_DRILLED="$(DRILLED)" molecule test --no-command-borders --scenario-name patroni
 
-$(DRILLED): lab-test-%: setup
-	$(README_LAB) $(MAKE) lab-down
-	$(README_LAB) $(MAKE) drill
-	$(IN_VENV) RESILIENCE_DRILLED="planned_switchover primary_host_lost data_loss" molecule test --no-command-borders --scenario-name $*
-
-$(filter-out $(DRILLED),$(LAB_TESTS)): lab-test-%: setup
+$(filter-out lab-test-patroni,$(LAB_TESTS)): lab-test-%: setup
 	$(IN_VENV) molecule test --no-command-borders --scenario-name $*
 
 # Run only some of the tests. ONLY is an expression for pytest -k: make acceptance ONLY="drills or plans"

@@ -56,9 +56,11 @@ SLOW_FILES = (
 #: Faults and rare cases that take too long for CI. Only ``make acceptance`` runs them.
 ACCEPTANCE_FILES = (
     "playbooks/test_awx.py",
+    "playbooks/test_configure.py",
     "playbooks/test_detect.py",
     "playbooks/test_incident.py",
     "playbooks/test_incident_monitored.py",
+    "playbooks/test_rotate_repository_key.py",
     "playbooks/test_runbook_commands.py",
     "plugins/action/test_continuity.py",
     "plugins/action/test_incident_channel.py",
@@ -82,6 +84,7 @@ ACCEPTANCE_FILES = (
     "roles/monitoring/test_escalation.py",
     "roles/monitoring/test_ntfy.py",
     "roles/monitoring/test_two_observers.py",
+    "roles/pgbackrest/test_followed_timeline.py",
     "roles/pgbackrest/test_key_rotation.py",
     "roles/pgbackrest/test_receiver_fork.py",
     "roles/postgresql/test_try_postgresql.py",

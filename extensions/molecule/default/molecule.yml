@@ -1,6 +1,5 @@
 ---
 # All scenarios share ../config.yml. The lab is described in ../vars/default.yml.
-# `make test` first runs `make drill` on this lab. The scenario then adds monitoring and data to the cluster that these drills left.
 ansible:
   executor:
     args:
@@ -11,6 +10,7 @@ ansible:
         - --extra-vars=@${MOLECULE_PROJECT_DIRECTORY}/extensions/molecule/vars/in_use.yml
 scenario:
   test_sequence:
+    - destroy
     - create
     - converge
     - side_effect ../move_in.yml
@@ -21,4 +21,4 @@ scenario:
     - destroy
 verifier:
   env:
-    RESILIENCE_SCENARIOS: region_lost ${RESILIENCE_DRILLED}
+    RESILIENCE_SCENARIOS: region_lost

@@ -32,7 +32,6 @@ from real_agent import Agent
 from ansible_collections.fraiseql.resilience.plugins.module_utils.core.prometheus import exposition
 from ansible_collections.fraiseql.resilience.plugins.module_utils.probe import operation_metrics
 
-# `make test` tests one fault up to the page in a lab: tests/lab/test_monitoring.py.
 pytestmark = pytest.mark.acceptance
 
 #: Maximum seconds until a page.
