@@ -10,13 +10,14 @@ SHELL_SCRIPTS = $(shell git ls-files --cached --others --exclude-standard \
 LAB_TESTS = $(SCENARIOS:%=lab-test-%)
 # Number of parts of `make test` that run at the same time. With JOBS=1, their output appears at once, not when a part ends.
 JOBS ?= 2
-# A lab uses much of a core even while it waits. So it starts first, beside the parts that need only one core.
-PARTS = drill-test lint sanity slow unit
+SIDE_BY_SIDE = --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
 
 .PHONY: test test-fast lint unit slow sanity docs drill-test lab-test acceptance $(LAB_TESTS)
 
-test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and three drills in a lab
-	$(MAKE) --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target) $(PARTS)
+# A lab uses much of a core even while it waits. So it runs only beside the parts that need one core.
+test: setup ## Run all tests of CI: linters, unit tests, ansible-test sanity, tests with real servers, and a drill in a lab
+	$(MAKE) $(SIDE_BY_SIDE) drill-test lint sanity
+	$(MAKE) $(SIDE_BY_SIDE) slow unit
 
 test-fast: lint unit sanity ## Run linters, unit tests and ansible-test sanity, which need no lab
 
@@ -71,12 +72,11 @@ MANUAL_LAB := RESILIENCE_LAB=$(CURDIR)/build/drill-test/lab RESILIENCE_EVIDENCE=
   LAB="-e lab_name=drill-test -e lab_subnet=198.19.12.0/22 -e lab_compile_once=true -e @extensions/molecule/vars/timers.yml"
 PATRONI_LAB := RESILIENCE_LAB=$(CURDIR)/build/molecule/patroni RESILIENCE_EVIDENCE=$(CURDIR)/build/molecule/evidence/patroni \
   LAB="-e lab_name=molecule-patroni -e lab_subnet=198.19.208.0/20 -e lab_compile_once=true -e lab_sandbox=true"
-DRILLED := planned_switchover primary_host_lost data_loss
 
-drill-test: setup ## Run `make drill` in a new lab, then test its cluster and its evidence from outside
+drill-test: setup ## Drill the loss of the primary's host in a new lab, then test its cluster and its evidence from outside
 	$(MANUAL_LAB) $(MAKE) lab-down
-	$(MANUAL_LAB) $(MAKE) drill
-	$(MANUAL_LAB) $(IN_VENV) RESILIENCE_SCENARIOS="$(DRILLED)" pytest tests/lab tests/evidence --durations 5
+	$(MANUAL_LAB) $(MAKE) drill SCENARIO=primary_host_lost
+	$(MANUAL_LAB) $(IN_VENV) RESILIENCE_SCENARIOS=primary_host_lost pytest tests/lab tests/evidence
 	$(MANUAL_LAB) $(MAKE) lab-down
 
 lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates a lab, runs the playbook site and drills, and tests the cluster
@@ -84,7 +84,7 @@ lab-test: $(LAB_TESTS) ## Run the molecule scenarios of SCENARIOS. Each creates 
 lab-test-patroni: setup
 	$(PATRONI_LAB) $(MAKE) lab-down
 	$(PATRONI_LAB) $(MAKE) drill
-	$(IN_VENV) RESILIENCE_DRILLED="$(DRILLED)" molecule test --no-command-borders --scenario-name patroni
+	$(IN_VENV) molecule test --no-command-borders --scenario-name patroni
 
 $(filter-out lab-test-patroni,$(LAB_TESTS)): lab-test-%: setup
 	$(IN_VENV) molecule test --no-command-borders --scenario-name $*

@@ -11,4 +11,4 @@ scenario:
     - destroy
 verifier:
   env:
-    RESILIENCE_SCENARIOS: etcd_lost ${RESILIENCE_DRILLED}
+    RESILIENCE_SCENARIOS: etcd_lost planned_switchover primary_host_lost data_loss
