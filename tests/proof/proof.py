@@ -37,6 +37,7 @@ BEFORE_PEER = ("switchover", "host_lost")
 #: These only count what the tests and the soak have recorded.
 COUNTS = "advice bad_changes adoption small_sites own_hosts kills soak"
 #: Their clients must get each answer within seconds. A second lab on two cores takes too much of the time.
+#: On a machine with more or faster cores, ``make proof JOBS=2`` runs them in pairs too.
 ONE_AT_A_TIME = (
     "test_chaos.py", "test_drills.py", "test_newer_versions.py",
     "test_own_hosts.py", "test_scenarios.py", "test_small_layouts.py",
@@ -49,6 +50,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("parts", nargs="*", choices=["tests", "soak", "figures", []])
     parser.add_argument("--only", default="", help="an expression for pytest -k")
+    parser.add_argument("--jobs", type=int, default=1, help="labs at a time for the drills")
     parser.add_argument("--again", action="store_true", help="first forget all results of this product")
     parser.add_argument("--check", action="store_true", help="only require a complete proof, and its page")
     given = parser.parse_args()
@@ -61,7 +63,8 @@ def main() -> int:
         forget(read(tests))
     try:
         if "tests" in given.parts:
-            for command in acceptance(set(collected(given.only)) & set(read(tests).unproven), given.only):
+            selected = set(collected(given.only)) & set(read(tests).unproven)
+            for command in acceptance(selected, given.only, given.jobs):
                 make("tests", command)
         if "soak" in given.parts:
             soak(tests)
@@ -85,12 +88,12 @@ def collected(only: str = "") -> list[str]:
     return [line for line in found.stdout.splitlines() if line.startswith("tests/") and "::" in line]
 
 
-def acceptance(tests: t.Iterable[str], only: str) -> t.Iterator[Command]:
-    """The commands that run these tests, which ``only`` selects: first those of ``ONE_AT_A_TIME``, then the others."""
+def acceptance(tests: t.Iterable[str], only: str, jobs: int = 1) -> t.Iterator[Command]:
+    """The commands that run these tests, which ``only`` selects: first ``ONE_AT_A_TIME``, in ``jobs`` labs."""
     files = {PurePath(test.partition("::")[0]).name for test in tests}
     wanted, heavy = f"({only}) and " if only else "", " or ".join(ONE_AT_A_TIME)
     if files.intersection(ONE_AT_A_TIME):
-        yield ["acceptance", "UNPROVEN=1", "JOBS=1", f"ONLY={wanted}({heavy})"]
+        yield ["acceptance", "UNPROVEN=1", f"JOBS={jobs}", f"ONLY={wanted}({heavy})"]
     if files.difference(ONE_AT_A_TIME):
         yield ["acceptance", "UNPROVEN=1", f"ONLY={wanted}not ({heavy})"]
 
