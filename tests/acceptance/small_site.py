@@ -250,7 +250,7 @@ class SmallSite:
 
 
 def named(owner: str) -> SmallSite:
-    """The sites of one worker use the same lab, one after the other. `make test` has its own, for the site one."""
+    """The sites of one worker use the same lab, one after the other. The site one has a lab of its own."""
     lab = own_lab("small-one", 168) if owner == "one" else own_lab("small", 184)
     return SmallSite(owner, lab["lab_name"], lab["lab_subnet"], RELEASES.get(owner, "trixie"))
 
