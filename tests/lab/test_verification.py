@@ -82,7 +82,8 @@ def test_the_timers_service_verifies_a_backup(lab: Lab, manifest: str, what: str
         assert any(check["name"] == "content: tables" for check in line["checks"])
     assert lab.said(host, f"find {SCRATCH} -mindepth 1 -not -name lock") == ""
     # With the brackets, the pattern does not match the command line of the sudo that runs pgrep.
-    assert lab.on(host).run("pgrep --list-full --full %s", f"{SCRATCH}/[r]estore-").stdout == ""
+    left = lab.on(host).run("pgrep --list-full --full %s", f"{SCRATCH}/[r]estore-")
+    assert (left.rc, left.stdout) == (1, ""), left.stderr
     assert lab.said(host, "find /var/lib/pgbackrest -name '*.history' -printf '%p %s %T@\n' | sort") == histories
 
 
