@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # debian_packages.sh PACKAGE...: install the missing Debian packages, as root or with sudo. Does nothing if none is missing.
 set -euo pipefail
+# `make proof` starts two soaks at once, and `apt-get update` does not wait for its lock.
+exec 9<"$0"
+flock 9
 missing=()
 for package in "$@"; do
   dpkg-query --show --showformat='${db:Status-Status}\n' "$package" 2>/dev/null | grep -qx installed || missing+=("$package")
