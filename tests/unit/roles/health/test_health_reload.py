@@ -15,7 +15,7 @@ import pytest
 from real_agent import Agent, agent_of, why_not
 
 REASON = why_not()
-pytestmark = pytest.mark.skipif(REASON is not None, reason=REASON or "")
+pytestmark = [pytest.mark.slow, pytest.mark.skipif(REASON is not None, reason=REASON or "")]
 TOKEN = {"Authorization": "Bearer s3cret"}
 #: Normally, a new agent needs less than a second to start.
 SECONDS = 30.0
