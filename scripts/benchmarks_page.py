@@ -110,13 +110,14 @@ def page(content: t.Mapping[str, t.Any]) -> str:
     origins = (origin(name, by_id[first]) for name, (first, *_more) in (SHOWN | ALONE).items() if first in by_id)
     growth = {name: [by_id.get(f"growth_{name}_{size}gb_seconds") for size in GIGABYTES] for name in PLAYBOOKS}
     fleets = {"fleet_status": [by_id.get(f"fleet_status_{size}_seconds") for size in CLUSTERS]}
+    remarked = [figure for figures in (SHOWN | ALONE).values() for figure in figures if figure in known]
     return PAGE.format(
         **content["machine"],
         table=table(rows),
         growth=by_size([f"{size} GB" for size in GIGABYTES], growth),
         fleets=by_size([f"{size} clusters" for size in CLUSTERS], fleets),
         origins="\n".join(origins),
-        remarks="".join(f"\n`{row['id']}`: {known[row['id']]}\n" for row in rows if row["id"] in known),
+        remarks="".join(f"\n`{figure}`: {known[figure]}\n" for figure in remarked),
     )
 
 
