@@ -34,7 +34,7 @@ To repeat it, run `make proof AGAIN=1` in a clone.
 | part | result |
 |---|---|
 | acceptance tests, with the killed operations | {passed} of {tests} passed |
-| [soak](explanation/soak.md) | {steps} of {wanted} steps in a row without a finding |
+| [soak](explanation/soak.md) | {steps} steps in a row without a finding; {wanted} are needed |
 | [figures of the benchmark page](benchmarks.md) | {measured} of {shown} measurements |
 
 ## Failures
