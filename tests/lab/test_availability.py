@@ -15,6 +15,8 @@ from pathlib import Path
 from lab_hosts import Lab
 
 RECORD = "/var/lib/fraiseql-resilience-availability"
+LATENCIES = "/var/lib/fraiseql-resilience-latencies"
+LEAST_SAMPLES = 20
 FAULT_SECONDS = 6.0
 
 
@@ -78,9 +80,20 @@ def test_a_killed_agent_loses_no_recorded_result(lab: Lab, wait: t.Callable[...,
     assert kept["outcome"] == "committed"
 
 
-def test_a_baseline_needs_enough_samples_and_ignores_incidents(lab: Lab, tmp_path: Path) -> None:
+def most_samples(lab: Lab, host: str, check: str) -> int:
+    """The largest number of samples in one record of the check. A record never spans two hours."""
+    records = lab.on(host).run(f"cat {LATENCIES}/{check}/*.jsonl {LATENCIES}/{check}/open.json").stdout
+    return max((sum(json.loads(line)["buckets"].values()) for line in records.splitlines()), default=0)
+
+
+def test_a_baseline_needs_enough_samples_and_ignores_incidents(
+    lab: Lab, tmp_path: Path, wait: t.Callable[..., t.Any]
+) -> None:
     """The observer's records are too young to name the incidents of four weeks."""
-    few = {"baseline_least_samples": 20, "baseline_least_hours": 1}
+    # A host that a drill has just rebuilt has few samples, and a new hour starts the count again.
+    for host, check in {**dict.fromkeys(lab.members, "latency"), "observer": "heartbeat"}.items():
+        assert wait(lambda host=host, check=check: most_samples(lab, host, check) >= LEAST_SAMPLES, seconds=600), host
+    few = {"baseline_least_samples": LEAST_SAMPLES, "baseline_least_hours": 1}
     young = lab.play("baseline", tmp_path, "--check", **few)
     assert young.rc != 0 and "of the last 28 days" in young.said
     always = [{"begin_utc": "2020-01-01T00:00:00Z", "end_utc": "2100-01-01T00:00:00Z"}]
@@ -90,4 +103,4 @@ def test_a_baseline_needs_enough_samples_and_ignores_incidents(lab: Lab, tmp_pat
     played = lab.play("baseline", tmp_path, "--check", "--diff", incidents=[], **few)
     assert played.rc == 0, played.said
     assert re.search(r"hour \d+: p95 0\.\d+ s of \d+", played.said), played.said
-    assert "baseline" not in lab.said(lab.primary, "ls /var/lib/fraiseql-resilience-latencies/latency")
+    assert "baseline" not in lab.said(lab.primary, f"ls {LATENCIES}/latency")
