@@ -71,8 +71,7 @@ kernel and one disk, without network latency. So your figures will differ: run t
 
 The time from the start of a playbook to its end, on one host with a bucket. The rows compress to an eighth. `backup`
 takes a full backup, and `restore_table` brings back 100,000 rows. `restore` copies unchanged files from the old data,
-and ends with a new backup; clients write before that. Before you compare the columns, read the remarks at the end of
-this page.
+and ends with a new backup; clients write before that.
 
 {growth}
 Each cluster of a fleet has two members, and each tenth cluster has a fault. All hosts share the control node's cores.
